@@ -229,6 +229,7 @@ export default {
     'no-shadow': 'off',
     'import/no-unassigned-import': 'off',
     'jsx-a11y/control-has-associated-label': 'off',
+    'jsx-a11y/label-has-associated-control': ['error', { controlComponents: ['Select'] }],
     'jsx-a11y/no-static-element-interactions': 'off',
     'jsx-a11y/no-noninteractive-element-interactions': 'off',
     'jsx-a11y/click-events-have-key-events': 'off',

@@ -11,7 +11,7 @@ export function Arrived({ arrival, names }: { arrival: Arrival; names: Pair<stri
       </p>
     )
   return (
-    <p role="alert" className="compare-strayed">
+    <p role="alert" className="problem">
       {strayed
         .map(
           ({ name, here, shared }) =>

@@ -19,7 +19,7 @@ import { AutoClock } from '../core/time/auto-clock.ts'
 import { halt } from '../core/time/playback.ts'
 import { askTwins } from './what-if/ask-twins.ts'
 import { keepsIds, spelled } from '../core/names.ts'
-import { openPort, type Port } from '../core/worker/port.ts'
+import type { Port } from '../core/worker/port.ts'
 import { useStore } from '../core/store.ts'
 import { arrivalOf } from './arrival.ts'
 import { changed, type CompareSide, marksOf, NOTHING_COMPARED, SIDES, useCompare } from './compare-state.ts'
@@ -29,6 +29,7 @@ import { controller } from '../core/controller/page.ts'
 import { MAX_LEAD_MS } from '../core/time/player.ts'
 import { NOTHING_TOLD, type ShownRun } from '../core/worker/engine-client.ts'
 import { tracked } from '../../ui/unsettled.ts'
+import { startJob } from '../core/worker/job.ts'
 
 /** A run to compare, and what to call it. */
 export type Contender = ComparedSide & Pick<CompareSide, 'name' | 'branch' | 'reached'>
@@ -142,12 +143,8 @@ export function showTimeline(hasTimeline: boolean): void {
   useCompare.setState({ hasTimeline })
   lookAt(windowAround(player.now, until))
   if (twins.judge || sides === null) return
-  twins.judge = openPort({ hear, died: fail })
-  twins.judge.post({
-    type: 'compare',
-    run: 0,
-    job: { sides: [sideOf(sides[0]), sideOf(sides[1])], until, hasNames: !keepsIds() },
-  })
+  const job = { sides: [sideOf(sides[0]), sideOf(sides[1])] as const, until, hasNames: !keepsIds() }
+  twins.judge = startJob({ type: 'compare', run: 0, job }, hear, fail)
 }
 
 /** The reason for one side's result, or else for its headline. Its diagram takes the other side's `lanes`. */
@@ -276,8 +273,7 @@ function advance(elapsedMs: number): void {
 }
 
 function hear(message: FromEngine): void {
-  if (message.type === 'broken') fail(message.text)
-  else if (message.type === 'strode') strode(message.stride, message.by)
+  if (message.type === 'strode') strode(message.stride, message.by)
   else if (message.type === 'compared') useCompare.setState({ comparison: message.comparison })
 }
 

@@ -13,8 +13,7 @@ import type {
   EventLine,
   Tree,
 } from '../../engine/messages.ts'
-import type { Command } from '../../kernel/command.ts'
-import type { LabTypes, ProcessId, Setup, Workload } from '../../kernel/types.ts'
+import type { ProcessId, Workload } from '../../kernel/types.ts'
 import type { StoryAnswer } from '../../files/scenario/answers.ts'
 import type { Challenge } from '../../files/scenario/challenge.ts'
 import type { ConfigFile } from '../../features/definition/config-file.ts'
@@ -23,7 +22,6 @@ import type { LessonRun } from '../../files/scenario/scenario.ts'
 import type { ScenarioFile } from '../../files/scenario/scenario-schema.ts'
 import type { Step, WrongMove } from '../../files/scenario/steps.ts'
 import type { ServerChoice } from '../../features/rules/opened-server.ts'
-import type { NewRun } from '../../features/controls/control.ts'
 import type { LabView, OpenedProgram } from '../../ui/lab-view.ts'
 import type { Place } from './address/place.ts'
 import type { Outline } from '../../features/pace/outline.ts'
@@ -225,62 +223,4 @@ export interface PageState extends ModeViews {
   loading: boolean
   /** Progress of a long seek or search. */
   progress: { at: Micros; target: Micros } | null
-}
-
-/** User actions, shared by keys, buttons, menus and tests. */
-export interface PageActions {
-  play(): void
-  pause(): void
-  toggle(): void
-  /** Chooses a constant speed. */
-  setSpeed(speed: number): void
-  setAuto(): void
-  seek(at: Micros): void
-  step(by: 1 | -1): void
-  dispatch(command: Command<LabTypes>): void
-  /** Several commands at one instant, undone as one. */
-  dispatchAll(commands: readonly Command<LabTypes>[]): void
-  /** Like `dispatchAll`, even if a challenge forbids them. Programs use it, and are judged afterwards. */
-  apply(commands: readonly Command<LabTypes>[]): void
-  undo(): void
-  redo(): void
-  /** Switches branch at the same instant. */
-  switchBranch(id: number): void
-  deleteBranch(id: number): void
-  /** Puts back the branch that `tree.deleted` names. */
-  restoreBranch(): void
-  /** Renames a branch. Null means the current one. */
-  nameBranch(id: number | null, name: string): void
-  /** Opens a lab afresh: with another number of servers or another seed, if given. */
-  openLab(id: string, change?: { servers?: number; seed?: number }): void
-  /** Goes to the start of this step, counted from 0. */
-  toStep(step: number): void
-  /** Restarts the current lab with this setup. */
-  startAfresh(setup: Setup<LabTypes>): void
-  /** Restarts with the current settings and this change. `control` is the id of the control that asks for it. */
-  beginWith(change: NewRun, control?: string): void
-  select(id: ProcessId | null): void
-  openMenu(process: ProcessId, at: { x: number; y: number }): void
-  closeMenu(): void
-  /** Shows a server's variables and rules beside the stage. Null closes them. `algorithm` puts that one in front. */
-  openServer(server: ProcessId | null, algorithm?: string): void
-  openDialog(dialog: PageState['dialog']): void
-  setPanel(id: string): void
-  /** Opens or closes Inspect for this visit. */
-  showDetails(open: boolean): void
-  /** Opens or closes Inspect or Timeline, on this and on later visits. */
-  keepOpen(part: 'details' | 'timeline', open: boolean): void
-  /** Replaces the first visit's headline with the ordinary frame. */
-  endWelcome(): void
-  setTheme(theme: Theme): void
-  setSize(size: PageSize): void
-  setPresenting(presenting: PageState['presenting']): void
-  /** Shows a notice, replacing the previous one of the same tone. */
-  say(notice: { text: string; tone: Tone }): void
-  hush(tone: Tone): void
-  setWindow(change: Record<string, number>): void
-  setStopAtViolation(stop: boolean): void
-  setMix(mix: Workload): void
-  setProgram(program: OpenedProgram): void
-  setJumpTarget(to: JumpKind): void
 }

@@ -42,7 +42,6 @@ const Maker = onDemand(async () => (await import('../teach/maker/Maker.tsx')).Ma
 const Present = onDemand(async () => (await import('../teach/present/Present.tsx')).Present)
 const SidePanel = later(async () => (await import('../inspect/side/SidePanel.tsx')).SidePanel)
 
-const closeChart = () => actions.openDialog(null)
 const endPresentation = () => actions.setPresenting(null)
 
 /** What the styles need to know of the page. */
@@ -91,7 +90,7 @@ export function App() {
             <SidesView />
           </Part>
         ) : view ? (
-          <Part key={view} name={view === 'survey' ? 'The chart' : 'The comparison'} onClose={closeChart}>
+          <Part key={view} name={view === 'survey' ? 'The chart' : 'The comparison'} onClose={actions.closeDialog}>
             {view === 'survey' ? <SurveyPage /> : <WhatIfPage />}
           </Part>
         ) : (

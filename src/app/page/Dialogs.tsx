@@ -13,13 +13,13 @@ export function Dialogs() {
   const dialog = useStore((s) => s.dialog !== null)
   const menu = useStore((s) => s.menu !== null)
   return (
-    <WhenMissing value={close}>
+    <WhenMissing value={actions.closeDialog}>
       {menu && (
         <Part name="This menu" onClose={actions.closeMenu}>
           <ServerMenu />
         </Part>
       )}
-      {dialog && <OpenDialog onClose={close} />}
+      {dialog && <OpenDialog />}
     </WhenMissing>
   )
 }
@@ -36,6 +36,3 @@ export function Ask() {
     </WhenMissing>
   )
 }
-
-/** Also closes a dialog that failed to load. */
-const close = () => actions.openDialog(null)

@@ -1,7 +1,6 @@
 import { memo } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { later, onDemand } from '../../ui/later.ts'
-import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../core/actions.ts'
 import { Part } from '../frame/controls/Part.tsx'
 import { RulesButton } from '../frame/controls/RulesButton.tsx'
@@ -16,11 +15,12 @@ import { DockView } from '../frame/dock/DockView.tsx'
 import { useNeededControls, useScenarioWays } from '../frame/dock/folding.ts'
 import { useIsShortPhone } from '../frame/dock/phone/use-short-phone.ts'
 import { ProgressNote } from '../frame/dock/ProgressNote.tsx'
-import { QrButton } from '../frame/dock/QrButton.tsx'
 import { Scrubber } from '../frame/dock/Scrubber.tsx'
 import { SpeedControl } from '../play/time/SpeedControl.tsx'
 import { UnfoldButton } from '../frame/dock/UnfoldButton.tsx'
 import { dockOf } from '../core/time/playback-now.ts'
+import { QuietButton } from '../../ui/controls/buttons.tsx'
+import { TalkButtons } from '../frame/dock/QrButton.tsx'
 
 const Timeline = later(async () => (await import('./Timeline.tsx')).Timeline)
 const HiddenControls = onDemand(
@@ -88,9 +88,8 @@ function DockTools() {
       <LiveButton />
       <SpeedControl />
       {presenting || (isShortPhone && !embedded) ? <HiddenControls /> : <SettingsButton />}
-      <button
-        type="button"
-        className="button quiet opens-part dock-timeline"
+      <QuietButton
+        className="opens-part dock-timeline"
         aria-label="Timeline"
         aria-expanded={open}
         title="Space-time diagram, single steps, jumps, branches and held messages"
@@ -98,17 +97,8 @@ function DockTools() {
       >
         <Icon name="timeline" size={20} />
         <span>Timeline</span>
-      </button>
-      {presenting && <QrButton />}
-      {presenting && (
-        <Tool
-          className="button quiet dock-end"
-          title="End the presentation (Esc)"
-          onClick={() => actions.setPresenting(null)}
-        >
-          End
-        </Tool>
-      )}
+      </QuietButton>
+      {presenting && <TalkButtons />}
       {embedded && <NextStep />}
     </>
   )

@@ -13,7 +13,10 @@ import { client, cursor } from '../core/time/playback.ts'
 import { useStore } from '../core/store.ts'
 import { isOnPath, type OpenPath, usePaths } from '../inspect/search/open-path.ts'
 import { useSearch } from '../inspect/search/search-controller.ts'
-import { asSentence } from '../inspect/search/words.ts'
+import { asSentence } from '../inspect/words.ts'
+import { LinkButton } from '../../ui/controls/buttons.tsx'
+import { isMotionReduced } from '../core/time/autoplay.ts'
+import { nextFrame } from '../core/worker/wait-for-frame.ts'
 import '../inspect/search/frozen.css'
 
 /** The caption of a frozen run. A path of a search gets a sentence for each step. */
@@ -28,9 +31,7 @@ export function FrozenGuide() {
       {path === undefined && (
         <p className="frozen-note">
           This run ends frozen: messages, timers and disks wait for you.{' '}
-          <button type="button" className="link-button" onClick={thaw}>
-            Let it run on
-          </button>
+          <LinkButton onClick={thaw}>Let it run on</LinkButton>
         </p>
       )}
     </div>
@@ -40,13 +41,11 @@ export function FrozenGuide() {
 function thaw(): void {
   const { run, frame } = useStore.getState()
   const at = Math.max(frame?.moment.at ?? 0, run?.commands.at(-1)?.at ?? 0)
-  const stop = client.onFrame(() => {
-    if (client.waiting) return
-    stop()
+  actions.seek(at)
+  void nextFrame().then(() => {
     actions.dispatch({ type: 'freeze', on: false })
     actions.play()
   })
-  actions.seek(at)
 }
 
 function PathCaption({ path }: { path: OpenPath }) {
@@ -74,15 +73,9 @@ function PathCaption({ path }: { path: OpenPath }) {
           <>
             {path.name} · {done === 0 ? 'start' : `step ${done} of ${steps.length}`}
             {steps.length > LONG_PATH && !isEnd && (
-              <button type="button" className="link-button" onClick={() => goTo(steps.at(-1)?.moment ?? start)}>
-                Skip to the end
-              </button>
+              <LinkButton onClick={() => goTo(steps.at(-1)?.moment ?? start)}>Skip to the end</LinkButton>
             )}
-            {backToSearch && (
-              <button type="button" className="link-button" onClick={backToSearch}>
-                Back to the search
-              </button>
-            )}
+            {backToSearch && <LinkButton onClick={backToSearch}>Back to the search</LinkButton>}
           </>
         }
         guide={
@@ -109,7 +102,7 @@ function Changes({ changes }: { changes: readonly Change[] }) {
   if (changes.length === 0) return null
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
-    <ul className="path-changes" aria-label="Changed fields" tabIndex={0}>
+    <ul className="path-changes row plain-list" aria-label="Changed fields" tabIndex={0}>
       {changes.map(changeText).map((text) => (
         <li key={text}>{nameIds(text)}</li>
       ))}
@@ -131,8 +124,7 @@ function useGlide(): (to: Moment) => void {
     actions.pause()
     const from = cursor.now()
     // A second press skips the motion.
-    const isInstant =
-      to.at <= from || glide.current?.to === to || matchMedia('(prefers-reduced-motion: reduce)').matches
+    const isInstant = to.at <= from || glide.current?.to === to || isMotionReduced()
     glide.current?.stop()
     glide.current = null
     if (isInstant) return client.showMoment(to)

@@ -2,11 +2,11 @@ import { useEffect, useLayoutEffect, useRef } from 'react'
 import { actions } from '../core/actions.ts'
 import type { Tone } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
-import { Icon } from '../../ui/icons.tsx'
 import { useMark } from '../../ui/use-mark.ts'
 import { hasTrouble, useTrouble } from '../../storage/trouble.ts'
 import { StorageAlert } from '../frame/storage/StorageAlert.tsx'
 import { hidesRun } from '../core/mode.ts'
+import { Button, IconButton } from '../../ui/controls/buttons.tsx'
 import './notice.css'
 
 /** Long enough to read a sentence twice. Errors stay until dismissed. */
@@ -67,24 +67,19 @@ function makeRoom(place: HTMLElement): () => void {
 
 function Words({ text, tone }: { text: string; tone: Tone }) {
   const offer = useStore((s) => (s.offer?.text === text ? s.offer : null))
+  const take = () => {
+    actions.hush(tone)
+    offer?.take()
+  }
   return (
     <p className="notice" data-tone={tone}>
       <span>{text}</span>
       {offer !== null && (
-        <button
-          type="button"
-          className="button small"
-          onClick={() => {
-            actions.hush(tone)
-            offer.take()
-          }}
-        >
+        <Button className="small" onClick={take}>
           {offer.label}
-        </button>
+        </Button>
       )}
-      <button type="button" className="icon-button" aria-label="Close this notice" onClick={() => actions.hush(tone)}>
-        <Icon name="close" />
-      </button>
+      <IconButton icon="close" className="quiet" label="Close this notice" onClick={() => actions.hush(tone)} />
     </p>
   )
 }

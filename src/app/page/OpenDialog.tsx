@@ -4,6 +4,7 @@ import { isCoursePage } from '../core/mode.ts'
 import type { PageState } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
 import { Part } from '../frame/controls/Part.tsx'
+import { actions } from '../core/actions.ts'
 
 const BeTheServer = onDemand(async () => (await import('../learn/be-the-server/BeTheServer.tsx')).BeTheServer)
 const BranchesDialog = onDemand(async () => (await import('../play/branches/BranchesDialog.tsx')).BranchesDialog)
@@ -67,13 +68,13 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
 }
 
 /** The dialog that is open. Each loads on first use. */
-export function OpenDialog({ onClose }: { onClose: () => void }) {
+export function OpenDialog() {
   const dialog = useStore((s) => s.dialog)
   const isComparing = useStore((s) => s.mode.type === 'comparison')
   const Open = dialog === null ? undefined : dialog === 'share' && isComparing ? SidesShare : DIALOGS[dialog]
   if (Open === undefined) return null
   return (
-    <Part key={isCoursePage(dialog) ? 'course' : dialog} name="This dialog" onClose={onClose}>
+    <Part key={isCoursePage(dialog) ? 'course' : dialog} name="This dialog" onClose={actions.closeDialog}>
       <Open />
     </Part>
   )

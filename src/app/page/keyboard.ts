@@ -33,111 +33,84 @@ export function installShortcuts(): void {
 
 function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented || isTakenBy(event) || useStore.getState().mode.type === 'comparison') return
-  if (!press(event, useStore.getState())) return
+  const action = actionOf(event, useStore.getState())
+  if (action === undefined) return
+  action()
   event.preventDefault()
   if (!KEEPS_WELCOME.has(event.key.toLowerCase())) actions.endWelcome()
 }
 
-function press(event: KeyboardEvent, state: Keyed): boolean {
+/** Undefined if the key does nothing now. */
+type Action = (() => void) | undefined
+
+function actionOf(event: KeyboardEvent, state: PageState): Action {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key
-  if (hidesRun(state) && !OVER_CHART.has(key)) return false
-  if (event.ctrlKey || event.metaKey) {
-    if (key === 'z') return did(() => (event.shiftKey ? actions.redo() : actions.undo()))
-    return key === 'y' && did(() => actions.redo())
-  }
-  if (event.altKey) return false
-  return inTime(key, event, state) || onServers(key, event.target, state) || onPage(key, state)
+  if (hidesRun(state) && !OVER_CHART.has(key)) return undefined
+  if (event.ctrlKey || event.metaKey) return { z: event.shiftKey ? actions.redo : actions.undo, y: actions.redo }[key]
+  if (event.altKey) return undefined
+  return timeKeys(event, state)[key] ?? onServers(key, event.target, state) ?? pageKeys(state)[key]
 }
 
-function inTime(key: string, { shiftKey: shift }: KeyboardEvent, { speed, reached, jumpTo }: Keyed): boolean {
-  switch (key) {
-    case ' ':
-      return did(() => actions.toggle())
-    case 'ArrowRight':
-      return did(() => (shift ? actions.seek(cursor.now() + LEAP) : step(1)))
-    case 'ArrowLeft':
-      return did(() => (shift ? actions.seek(Math.max(0, cursor.now() - LEAP)) : step(-1)))
-    case 'Home':
-      return did(() => actions.seek(0))
-    case 'End':
-      return did(() => actions.seek(reached))
-    case ',':
-      return did(() => void jump(jumpTo ?? 'fault', -1))
-    case '.':
-      return did(() => void jump(jumpTo ?? 'fault', 1))
-    case '[':
-      return did(() => actions.setSpeed(nextSpeed(speed, -1)))
-    case ']':
-      return did(() => actions.setSpeed(nextSpeed(speed, 1)))
-    default:
-      return false
-  }
-}
+const timeKeys = ({ shiftKey }: KeyboardEvent, { speed, reached, jumpTo }: PageState): Record<string, Action> => ({
+  ' ': actions.toggle,
+  ArrowRight: () => (shiftKey ? actions.seek(cursor.now() + LEAP) : step(1)),
+  ArrowLeft: () => (shiftKey ? actions.seek(Math.max(0, cursor.now() - LEAP)) : step(-1)),
+  Home: () => actions.seek(0),
+  End: () => actions.seek(reached),
+  ',': () => void jump(jumpTo ?? 'fault', -1),
+  '.': () => void jump(jumpTo ?? 'fault', 1),
+  '[': () => actions.setSpeed(nextSpeed(speed, -1)),
+  ']': () => actions.setSpeed(nextSpeed(speed, 1)),
+})
 
 /** *Timeline* keeps the step by single events. */
 const step = (by: 1 | -1) => (useStore.getState().timeline ? actions.step(by) : stepToChange(by))
 
 /** A letter acts only on the server that has the focus. Elsewhere C and X arm the pointer. */
-function onServers(key: string, target: EventTarget | null, { frame, lab }: Keyed): boolean {
-  if (frame === null) return false
-  if (key === 'h') return did(() => attempt(heal(frame.world)))
-  if (key === 'x') return lab?.view.page?.without?.includes('partitions') !== true && did(() => toggle('cut'))
+function onServers(key: string, target: EventTarget | null, { frame, lab }: PageState): Action {
+  if (frame === null) return undefined
+  if (key === 'h') return () => attempt(heal(frame.world))
+  if (key === 'x') return lab?.view.page?.without?.includes('partitions') ? undefined : () => toggle('cut')
   const id = focused(target)
-  if (id === null) return key === 'c' && did(() => toggle('crash'))
+  if (id === null) return key === 'c' ? () => toggle('crash') : undefined
   const { crash, restart, pause } = processCommands(frame.world, id)
   const chosen = [crash, restart, pause].find(({ shortcut }) => shortcut === key.toUpperCase())
   // Where there is nothing to restart, R reads.
-  if (chosen === restart && restart.disabled !== null) return false
-  return chosen !== undefined && did(() => attempt(chosen))
+  if (chosen === restart && restart.disabled !== null) return undefined
+  return chosen && (() => attempt(chosen))
 }
 
 const toggle = (tool: 'crash' | 'cut') => arm(useArmed.getState() === tool ? null : tool)
 
-function onPage(key: string, { theme, size, selected, menu, dialog, showsCut }: Keyed): boolean {
-  switch (key) {
-    case 'w':
-      return did(focusRequest)
-    case 'r':
-      return did(read)
-    case 'o':
-      return did(() => actions.openDialog('settings'))
-    case 't':
-      return did(() => actions.setTheme(theme === 'paper' ? 'night' : 'paper'))
-    case 'l':
-      return did(() => actions.setSize(size === 'projector' ? 'desk' : 'projector'))
-    case 'j':
-      return did(panels.openJump)
-    case 'i':
-      return did(() => actions.keepOpen('details', !useStore.getState().details))
-    case 'd':
-      return did(() => actions.keepOpen('timeline', !useStore.getState().timeline))
-    case 'y':
-      return did(askWhyHere)
-    case 'b':
-      return did(() => actions.openDialog('branches'))
-    case 'v':
-      return did(() => actions.openDialog('whatIf'))
-    case 'm':
-      return did(() => actions.openDialog('held'))
-    case 'f':
-      return did(() => actions.setPresenting('on'))
-    case 'g':
-      return did(() => actions.openDialog('course'))
-    case 's':
-      return did(() => actions.openDialog('share'))
-    case '?':
-      return did(() => actions.openDialog('help'))
-    case 'Escape':
-      if (dialog !== null) return did(() => actions.openDialog(null))
-      if (useArmed.getState() !== null) return did(() => arm(null))
-      // A menu that is still loading cannot handle keys itself.
-      if (menu !== null) return did(() => actions.closeMenu())
-      if (useStore.getState().opened !== null) return did(() => actions.openServer(null))
-      if (showsCut) return did(() => panels.showCut(false))
-      return selected !== null && did(() => actions.select(null))
-    default:
-      return false
-  }
+const pageKeys = (state: PageState): Record<string, Action> => ({
+  w: focusRequest,
+  r: read,
+  o: () => actions.openDialog('settings'),
+  t: () => actions.setTheme(state.theme === 'paper' ? 'night' : 'paper'),
+  l: () => actions.setSize(state.size === 'projector' ? 'desk' : 'projector'),
+  j: panels.openJump,
+  i: () => actions.keepOpen('details', !state.details),
+  d: () => actions.keepOpen('timeline', !state.timeline),
+  y: askWhyHere,
+  b: () => actions.openDialog('branches'),
+  v: () => actions.openDialog('whatIf'),
+  m: () => actions.openDialog('held'),
+  f: () => actions.setPresenting('on'),
+  g: () => actions.openDialog('course'),
+  s: () => actions.openDialog('share'),
+  '?': () => actions.openDialog('help'),
+  Escape: closerOf(state),
+})
+
+/** Closes the uppermost thing that is open. */
+function closerOf({ dialog, menu, opened, showsCut, selected }: PageState): Action {
+  if (dialog !== null) return actions.closeDialog
+  if (useArmed.getState() !== null) return () => arm(null)
+  // A menu that is still loading cannot handle keys itself.
+  if (menu !== null) return actions.closeMenu
+  if (opened !== null) return () => actions.openServer(null)
+  if (showsCut) return () => panels.showCut(false)
+  return selected === null ? undefined : () => actions.select(null)
 }
 
 function read(): void {
@@ -155,13 +128,3 @@ function focusRequest(): void {
 
 const focused = (target: EventTarget | null): ProcessId | null =>
   target instanceof Element ? (target.closest('[data-server]')?.getAttribute('data-server') ?? null) : null
-
-function did(what: () => void): true {
-  what()
-  return true
-}
-
-type Keyed = Pick<
-  PageState,
-  'lab' | 'speed' | 'reached' | 'jumpTo' | 'selected' | 'menu' | 'dialog' | 'frame' | 'theme' | 'size' | 'showsCut'
->

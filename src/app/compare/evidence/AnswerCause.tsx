@@ -1,12 +1,13 @@
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useCallback, useState } from 'react'
 import type { CauseDiagram } from '../../../features/cause/diagram.ts'
 import type { AnswerCause as Cause, Still } from '../../../files/scenario/answer-fields.ts'
 import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
-import { tracked } from '../../../ui/unsettled.ts'
 import { keepsIds } from '../../core/names.ts'
 import { useStore } from '../../core/store.ts'
 import { client } from '../../core/time/playback.ts'
 import { Loading } from '../../frame/stage/Loading.tsx'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { useLate } from '../../../ui/later.ts'
 import './answer-cause.css'
 
 interface AnswerCauseProps {
@@ -35,32 +36,19 @@ export function AnswerCause({ cause, stills, children }: AnswerCauseProps) {
           <CauseFigure diagram={diagram} />
         </div>
       )}
-      <button
-        type="button"
-        className="button small answer-switch"
-        data-picture="none"
-        onClick={() => setShowsStage(!showsStage)}
-      >
+      <Button className="small answer-switch" data-picture="none" onClick={() => setShowsStage(!showsStage)}>
         {showsStage ? 'Show the cause' : stills ? 'Compare the results' : 'Show the stage'}
-      </button>
+      </Button>
     </>
   )
 }
 
 /** Undefined until the engine has answered. */
 function useDiagram({ at, of }: Cause): CauseDiagram | null | undefined {
-  const [diagram, setDiagram] = useState<CauseDiagram | null>()
-  // The engine has the run.
-  useEffect(() => {
-    let isWanted = true
+  const ask = useCallback(async () => {
     const subject = { type: 'moment', at: at ?? useStore.getState().frame?.moment.at ?? 0, of } as const
-    const asked = client.ask({ type: 'why', subject, keepsIds: keepsIds() })
-    void tracked(
-      asked.then((answer) => isWanted && setDiagram(answer.type === 'why' ? answer.explanation.diagram : null)),
-    )
-    return () => {
-      isWanted = false
-    }
+    const answer = await client.ask({ type: 'why', subject, keepsIds: keepsIds() })
+    return { diagram: answer.type === 'why' ? answer.explanation.diagram : null }
   }, [at, of])
-  return diagram
+  return useLate(ask, true)?.diagram
 }

@@ -1,14 +1,16 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, type RefObject, useCallback } from 'react'
 import type { Pair } from '../../../files/comparison/comparison.ts'
 import type { Still } from '../../../files/scenario/answer-fields.ts'
-import { useSize } from '../../../ui/use-size.ts'
+import { useSize, type Size } from '../../../ui/use-size.ts'
 import { type Shown, useLabProps } from '../../frame/controls/use-shown.ts'
 import { Loading } from '../../frame/stage/Loading.tsx'
 import type { StagedRun } from '../../frame/stage/ReadOnlyStage.tsx'
 import { TwoStages } from '../../frame/stage/TwoStages.tsx'
 import { highlightEach } from '../../learn/lesson/highlight.ts'
-import { useStacking } from './use-stacking.ts'
 import { useStill } from './use-still.ts'
+import { loads } from '../../../ui/unsettled.ts'
+import { painted } from '../../core/worker/wait-for-frame.ts'
+import { useLate } from '../../../ui/later.ts'
 import './stills.css'
 
 /** The two pictures of a scenario's answer. Their runs are played before they are `shown`. */
@@ -58,4 +60,36 @@ function Pictures({ stills, shown, runs, problems }: PicturesProps) {
       />
     </div>
   )
+}
+
+/** In pixels. */
+const SMALLEST_TEXT = 10
+/** A wider window has room for both pictures side by side. */
+const PHONE = 700
+
+/**
+ * Whether a phone shows two pictures one above the other. A stage shrinks its text with its room, so this tries it out
+ * of sight, and measures.
+ */
+function useStacking(root: RefObject<Element | null>, size: Size | null): 'trying' | 'stacked' | undefined {
+  const room = size !== null && innerWidth <= PHONE ? `${size.width} ${size.height}` : undefined
+  // Only the browser knows the size of the text.
+  const measure = useCallback(async () => {
+    await Promise.allSettled(loads).then(painted).then(painted)
+    return { room, isLegible: root.current !== null && isLegible(root.current) }
+  }, [root, room])
+  const tried = useLate(measure, room !== undefined)
+  if (room === undefined) return undefined
+  if (tried?.room !== room) return 'trying'
+  return tried.isLegible ? 'stacked' : undefined
+}
+
+function isLegible(root: Element): boolean {
+  const texts = [...root.querySelectorAll<SVGTextElement>('svg text')].filter(({ textContent }) => textContent)
+  return texts.length > 0 && texts.every((text) => sizeOf(text) >= SMALLEST_TEXT)
+}
+
+function sizeOf(text: SVGTextElement): number {
+  const { a = 1, b = 0 } = text.getScreenCTM() ?? {}
+  return Number.parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b)
 }

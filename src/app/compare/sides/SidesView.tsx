@@ -26,6 +26,7 @@ import { features } from '../../core/features.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { useScenarioWays } from '../../frame/dock/folding.ts'
 import { PageScenario } from '../../learn/scenario/PageScenario.tsx'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import '../compare.css'
 import './sides.css'
 
@@ -74,9 +75,7 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
             <Reason heading={reason.split('\n')[0] ?? null} paragraphs={reason.split('\n').slice(1)} />
           </div>
           <footer>
-            <button type="button" className="button quiet" onClick={() => onWhy()}>
-              Show all requests and answers
-            </button>
+            <QuietButton onClick={() => onWhy()}>Show all requests and answers</QuietButton>
           </footer>
         </Drawer>
       )}

@@ -1,6 +1,6 @@
+import { mean } from 'd3'
 import type { Micros } from '../../../base/units.ts'
 import { findingAt, latestAnswers } from '../../../check/answers/answers.ts'
-import type { JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import type { Frame } from '../../../engine/messages.ts'
 import { asked } from '../../../check/formats/input.ts'
 import { valuesRead } from '../../../check/store-models.ts'
@@ -70,12 +70,13 @@ export function askedOf(sides: Pair<SideShown>, id: string): [AnyLab, unknown] {
 export const keyOf = ({ lab, operations }: SideShown): string => requestIn(lab.engine, operations[0]?.what).key
 
 /** The verdicts that a lab's own stage draws. */
-export function answersIn({
-  lab,
-  frame,
-  operations,
-}: Pick<SideShown, 'lab' | 'operations'> & { frame: Frame }): readonly JudgedAnswer[] {
-  return latestAnswers(lab.engine, operations, frame.seq)
+export const answersIn = ({ lab, frame, operations }: Pick<SideShown, 'lab' | 'operations'> & { frame: Frame }) =>
+  latestAnswers(lab.engine, operations, frame.seq)
+
+/** Both sides' answers to each request up to an instant. */
+export function answersOfBoth([a, b]: Pair<SideShown>, at: Micros) {
+  const answering = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
+  return compareAnswers([answering(a), answering(b)], at)
 }
 
 /** The operations whose writes are lost by the moment on screen. */
@@ -89,8 +90,7 @@ export function latestExchange(
   type?: Request['type'],
   except?: string,
 ): Exchange | undefined {
-  const answering = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
-  const latest = compareAnswers([answering(sides[0]), answering(sides[1])], at).findLast(
+  const latest = answersOfBoth(sides, at).findLast(
     ({ id }) => id !== except && (type === undefined || requestIn(...askedOf(sides, id)).type === type),
   )
   if (latest === undefined) return undefined
@@ -108,8 +108,7 @@ export function latestExchange(
 
 /** The mean time of the requests that had ended by an instant; null before the first. */
 export function meanWait({ operations }: Pick<SideShown, 'operations'>, at: Micros): Micros | null {
-  const waits = operations.flatMap((one) => (one.return !== null && one.return <= at ? one.return - one.call : []))
-  return waits.length === 0 ? null : waits.reduce((sum, wait) => sum + wait) / waits.length
+  return mean(operations, (one) => (one.return !== null && one.return <= at ? one.return - one.call : null)) ?? null
 }
 
 /** For each guarantee, how a store has broken it, or null. `lost` is a confirmed write that is gone. */

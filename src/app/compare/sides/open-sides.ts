@@ -43,15 +43,19 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   const start =
     first?.at ?? challenge?.opensAt ?? (script.some(({ next }) => next !== undefined) ? script[0]?.at : 0) ?? 0
   const at = { at: instantBefore({ at: start }) }
-  startSides(
-    withBeats({ id, ...words, pacedSpeed, script, steps, recap, challenge, together, runs, source: sided.source }),
-    [a, b],
-    until,
-    {
-      playing,
-      moments: [at, at],
-    },
-  )
+  const plan = withBeats({
+    id,
+    ...words,
+    pacedSpeed,
+    script,
+    steps,
+    recap,
+    challenge,
+    together,
+    runs,
+    source: sided.source,
+  })
+  startSides(plan, [a, b], until, { playing, moments: [at, at] })
   await pausePageBehind(a.lab.engine.id, speed ?? DEFAULT_SPEED)
   return null
 }

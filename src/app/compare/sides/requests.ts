@@ -27,14 +27,10 @@ export function requestOf(
 export function freeClient(sides: Pair<SideShown>, via: ProcessId, at: number): ProcessId | null {
   const [a, b] = sides.map((side) => processesOf(side).filter(({ role }) => role === 'client'))
   const common = (a ?? []).filter(({ id }) => b?.some((other) => other.id === id))
-  const free = common.filter(({ id }) =>
-    sides.every(
-      ({ operations }) =>
-        !isWaiting(
-          operations.filter(({ client }) => client === id),
-          at,
-        ),
-    ),
-  )
+  const isBusy = (id: ProcessId, { operations }: SideShown) => {
+    const own = operations.filter(({ client }) => client === id)
+    return isWaiting(own, at)
+  }
+  const free = common.filter(({ id }) => !sides.some((side) => isBusy(id, side)))
   return (free.find(({ beside }) => beside === via) ?? free[0])?.id ?? null
 }

@@ -89,15 +89,8 @@ export async function openSharedSides({ lab, besideLab, shared }: ReadRun): Prom
   if (a === null || b === null) return false
   const words = { title, about, ...answerFieldsOf(plan?.scene ?? {}) }
   const pacedSpeed = view.auto ? view.speed : undefined
-  startSides(
-    withBeats({ id, ...words, pacedSpeed, script, steps: [], recap: [], challenge, together }),
-    [a, b],
-    beside.until,
-    {
-      moments: [moment, beside.moment],
-      playing: false,
-    },
-  )
+  const shown = withBeats({ id, ...words, pacedSpeed, script, steps: [], recap: [], challenge, together })
+  startSides(shown, [a, b], beside.until, { moments: [moment, beside.moment], playing: false })
   useSides.setState({ done: run.commands.filter(({ scripted }) => scripted !== true).length })
   await pausePageBehind(lab.id, view.speed)
   await settledSides()

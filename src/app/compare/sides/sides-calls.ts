@@ -5,7 +5,6 @@ import type { Action } from '../../../features/script/script-command.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import { writeRunFile } from '../../../files/saved-runs/file.ts'
-import { compareAnswers } from '../../../files/comparison/compared-answers.ts'
 import type { Pair } from '../../../files/comparison/comparison.ts'
 import { givenCommandProblem } from '../../../files/saved-runs/commands/new-command.ts'
 import { actions } from '../../core/actions.ts'
@@ -22,6 +21,7 @@ import { recordsAt, type SideShown, useSides } from './sides-state.ts'
 import { isLesson } from './story.ts'
 import { autoplay } from '../../core/time/autoplay.ts'
 import { commandsWithIds } from '../../../features/sites/named-command.ts'
+import { answersOfBoth } from './answers.ts'
 
 /** `window.netsplit` while two labs are side by side. Time and commands apply to both. */
 export const sidesCalls: RunCalls = {
@@ -110,8 +110,7 @@ async function snapshot(): Promise<PageSnapshot> {
 /** Whether both sides answer alike is decided at the end. */
 function jointExpectations([a, b]: Pair<SideShown>): ExpectationState[] {
   const { plan, until } = useSides.getState()
-  const ended = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
-  const answers = (a.frame?.moment.at ?? 0) < until ? null : compareAnswers([ended(a), ended(b)], until)
+  const answers = (a.frame?.moment.at ?? 0) < until ? null : answersOfBoth([a, b], until)
   const isSame = answers?.every(({ verdict }) => verdict === 'same')
   return (plan?.together ?? []).map(({ text, same }) => ({
     text,

@@ -1,17 +1,12 @@
-import { useLayoutEffect } from 'react'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { playSides, seekSides, strideSides, undoBoth } from './sides-controller.ts'
 import { useSides } from './sides-state.ts'
 import { isTakenBy } from '../../frame/controls/taken-keys.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 
 /** Playback shortcuts. The arrow keys step between answers. */
-export function useSidesKeys(): void {
-  useLayoutEffect(() => {
-    window.addEventListener('keydown', onKeyDown)
-    return () => window.removeEventListener('keydown', onKeyDown)
-  }, [])
-}
+export const useSidesKeys = (): void => useWindowEvent('keydown', onKeyDown)
 
 const KEYS: Readonly<Record<string, () => void>> = {
   ' ': () => playSides(!useSides.getState().playing),

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, useId, useMemo, useState } from 'react'
+import { type ReactNode, useId, useMemo, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { fail, type Result } from '../../../base/result.ts'
 import type { Variation } from '../../../features/what-if/model.ts'
@@ -8,6 +8,8 @@ import { Tool } from '../../../ui/Tool.tsx'
 import type { RunSoFar } from './ask-twins.ts'
 import { type Changeable, changeables, changedSetup } from './changeables.ts'
 import { compareWith, otherRuns } from './open-twins.ts'
+import { Select } from '../../frame/fields/Select.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 
 interface ChoicesProps {
   own: RunSoFar
@@ -21,6 +23,10 @@ export function RunChoices({ own, onChoose, onClose }: ChoicesProps & { onClose(
   const [text, setText] = useState(String((own.run.setup.seed + 1) % 2 ** 32))
   const seed = /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
   const fits = seed < 2 ** 32
+  const branches = others.map(({ name, reached }, value) => ({
+    value,
+    label: `${name}, seen up to ${formatInstant(reached)}`,
+  }))
   const compare = () => {
     compareWith(others[index])
     onClose()
@@ -48,20 +54,7 @@ export function RunChoices({ own, onChoose, onClose }: ChoicesProps & { onClose(
         disabled={others.length === 0}
         onBegin={compare}
       >
-        {others.length > 0 && (
-          <select
-            className="select"
-            aria-label="Branch"
-            value={index}
-            onChange={({ target }) => setIndex(Number(target.value))}
-          >
-            {others.map(({ branch, name, reached }, i) => (
-              <option key={branch ?? name} value={i}>
-                {name}, seen up to {formatInstant(reached)}
-              </option>
-            ))}
-          </select>
-        )}
+        {others.length > 0 && <Select label="Branch" options={branches} value={index} onChange={setIndex} />}
       </Choice>
     </>
   )
@@ -77,12 +70,13 @@ export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
   const text = typed ?? (field === undefined ? '' : otherValue(field))
   const change = useMemo(() => (field === undefined ? fail('Choose a setting.') : changeTo(field, text)), [field, text])
   if (field === undefined) return null
-  const variation = variationTo(
-    lab,
-    setup,
-    change.ok ? changedSetup(lab, setup, change.value) : setup,
-    change.ok ? nameOf(field, text) : '',
-  )
+  const variation = change.ok
+    ? variationTo(lab, setup, changedSetup(lab, setup, change.value), nameOf(field, text))
+    : variationTo(lab, setup, setup, '')
+  const choose = (next: string) => {
+    setId(next)
+    setTyped(null)
+  }
   const problem = change.ok ? misfitOf(lab, run, variation) : change.error
   return (
     <Choice
@@ -92,15 +86,7 @@ export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
       disabled={problem !== null}
       onBegin={() => onChoose({ ...variation, was: nameOf(field, String(field.value)) })}
     >
-      <select
-        className="select"
-        aria-label="Setting"
-        value={id}
-        onChange={({ target }) => {
-          setId(target.value)
-          setTyped(null)
-        }}
-      >
+      <Select label="Setting" value={id} onChange={choose}>
         {groups.map(({ title, fields }) => (
           <optgroup key={title} label={title}>
             {fields.map((each) => (
@@ -110,7 +96,7 @@ export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
             ))}
           </optgroup>
         ))}
-      </select>
+      </Select>
       <ValueInput field={field} text={text} onType={setTyped} />
     </Choice>
   )
@@ -120,7 +106,8 @@ function ValueInput({ field, text, onType }: { field: Changeable; text: string; 
   const now = `It is ${valueName(field, String(field.value))} in your run`
   if (field.kind === 'number') {
     return (
-      <span>
+      <span className="row">
+        {' '}
         <input
           className="input tabular"
           inputMode="decimal"
@@ -134,21 +121,8 @@ function ValueInput({ field, text, onType }: { field: Changeable; text: string; 
     )
   }
   const among = field.kind === 'switch' ? [String(!field.value)] : field.among.map(({ value }) => value)
-  return (
-    <select
-      className="select"
-      aria-label={`${field.label}, other value`}
-      title={now}
-      value={text}
-      onChange={({ target }) => onType(target.value)}
-    >
-      {among.map((value) => (
-        <option key={value} value={value}>
-          {valueName(field, value)}
-        </option>
-      ))}
-    </select>
-  )
+  const options = among.map((value) => ({ value, label: valueName(field, value) }))
+  return <Select label={`${field.label}, other value`} title={now} options={options} value={text} onChange={onType} />
 }
 
 /** Suggests a valid alternative to the current value. */
@@ -198,14 +172,11 @@ interface ChoiceProps {
 
 function Choice({ title, says, problem = null, disabled, onBegin, children }: ChoiceProps) {
   const id = useId()
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!disabled) onBegin()
-  }
   return (
-    <form className="what-if-choice" aria-labelledby={id} onSubmit={submit}>
+    <form className="what-if-choice" aria-labelledby={id} onSubmit={onSubmit(() => disabled || onBegin())}>
       <h3 id={id}>{title}</h3>
-      <span>
+      <span className="row">
+        {' '}
         {children}
         <Tool
           submits
@@ -216,7 +187,11 @@ function Choice({ title, says, problem = null, disabled, onBegin, children }: Ch
           Compare
         </Tool>
       </span>
-      {problem !== null && <p role="alert">{problem}</p>}
+      {problem !== null && (
+        <p className="problem" role="alert">
+          {problem}
+        </p>
+      )}
       {problem === null && says !== null && <p className="dim">{says}</p>}
     </form>
   )

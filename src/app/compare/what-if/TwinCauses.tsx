@@ -6,6 +6,8 @@ import { tracked } from '../../../ui/unsettled.ts'
 import { explainSide } from '../compare-controller.ts'
 import { useCompare } from '../compare-state.ts'
 import { resultsOf } from './words.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import './twin-causes.css'
 
 type Cause = Awaited<ReturnType<typeof explainSide>>
@@ -58,10 +60,7 @@ function closeOnEscape(event: KeyboardEvent): void {
 
 export function TwinCauses({ causes, names }: { causes: Pair<Cause>; names: Pair<string> }) {
   // The page's own listener would close the whole comparison, so this one comes first.
-  useEffect(() => {
-    addEventListener('keydown', closeOnEscape, true)
-    return () => removeEventListener('keydown', closeOnEscape, true)
-  }, [])
+  useWindowEvent('keydown', closeOnEscape, { capture: true })
   return (
     <div className="twin-causes">
       {causes.map(({ diagram, sentences }, side) => (
@@ -70,9 +69,9 @@ export function TwinCauses({ causes, names }: { causes: Pair<Cause>; names: Pair
           {diagram === null ? <p>{sentences.join(' ')}</p> : <CauseFigure diagram={diagram} />}
         </section>
       ))}
-      <button ref={focus} type="button" className="button small" data-picture="none" onClick={() => show(null)}>
+      <Button ref={focus} className="small" data-picture="none" onClick={() => show(null)}>
         Show the stages
-      </button>
+      </Button>
     </div>
   )
 }

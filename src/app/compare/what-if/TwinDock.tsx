@@ -12,6 +12,7 @@ import { PopoverButton } from '../../play/survey/PopoverButton.tsx'
 import { compareCursor, playBoth, seekBoth, showTimeline, stepBoth } from '../compare-controller.ts'
 import { marksOf, useCompare } from '../compare-state.ts'
 import { WhatIfMenu } from './WhatIfMenu.tsx'
+import { Button, IconButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 
 const TwoDiagrams = onDemand(async () => (await import('./TwoDiagrams.tsx')).TwoDiagrams)
 
@@ -23,37 +24,26 @@ export function TwinDock({ share }: { share: ReactNode }) {
   const isPresenting = useStore((s) => s.presenting !== null)
   const [isChoosing, setChoosing] = useState(false)
   return (
-    <div className="what-if-dock">
+    <div className="what-if-dock dock-card">
       {hasTimeline && <TwoDiagrams />}
       <div className="what-if-tools">
         {(embedded || isPresenting) && (
-          <button type="button" className="button quiet" onClick={() => actions.openDialog(null)}>
+          <QuietButton onClick={actions.closeDialog}>
             <Icon name="chevronLeft" /> My run
-          </button>
+          </QuietButton>
         )}
-        <button
-          type="button"
-          className="button"
-          data-what-if=""
-          aria-haspopup="dialog"
-          onClick={() => setChoosing(true)}
-        >
+        <Button data-what-if="" aria-haspopup="dialog" onClick={() => setChoosing(true)}>
           What if… <Icon name="chevronDown" />
-        </button>
+        </Button>
         <div className="what-if-time" role="group" aria-label="Time of both">
           <Step by={-1} />
           <PlayButton playing={playing} onToggle={() => playBoth(!playing)} />
           <Step by={1} />
           <Scrubber />
         </div>
-        <button
-          type="button"
-          className="button quiet"
-          aria-expanded={hasTimeline}
-          onClick={() => showTimeline(!hasTimeline)}
-        >
+        <QuietButton aria-expanded={hasTimeline} onClick={() => showTimeline(!hasTimeline)}>
           Timeline
-        </button>
+        </QuietButton>
         {!embedded && !isPresenting && (
           <PopoverButton title="Share both runs" text="Share">
             {() => <div className="survey-share">{share}</div>}
@@ -69,15 +59,14 @@ export function TwinDock({ share }: { share: ReactNode }) {
 function Step({ by }: { by: 1 | -1 }) {
   const label = `${by === 1 ? 'Next' : 'Last'} event of either`
   return (
-    <button
-      type="button"
-      className="icon-button quiet"
-      aria-label={label}
+    <IconButton
+      icon={by === 1 ? 'stepForward' : 'stepBack'}
+      size={18}
+      className="quiet"
+      label={label}
       title={`${label} (${by === 1 ? '→' : '←'})`}
       onClick={() => stepBoth(by)}
-    >
-      <Icon name={by === 1 ? 'stepForward' : 'stepBack'} size={18} />
-    </button>
+    />
   )
 }
 

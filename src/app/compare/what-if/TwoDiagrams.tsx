@@ -12,7 +12,6 @@ import {
 import { LaneSheet } from '../../../ui/lanes/LaneSheet.tsx'
 import { roughly } from '../../../ui/lanes/roughly.ts'
 import { layoutCrowd, layoutRows, MOST_LANES, type Rows } from '../../../ui/lanes/geometry/rows.ts'
-import { Icon } from '../../../ui/icons.tsx'
 import { useSize } from '../../../ui/use-size.ts'
 import { useTouchDrag } from '../../../ui/use-touch-drag.ts'
 import { type Column, DataTable } from '../../../ui/controls/DataTable.tsx'
@@ -24,6 +23,7 @@ import { compareCursor, lookAt, seekBoth } from '../compare-controller.ts'
 import { type CompareSide, SIDES, useCompare } from '../compare-state.ts'
 import { windowAround, zoomedBy } from '../compare-window.ts'
 import { useCursor } from '../../frame/controls/use-cursor.ts'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
 
 /** Both runs stacked on one time axis. */
 export function TwoDiagrams() {
@@ -46,7 +46,7 @@ function Controls({ names }: { names: Pair<string> }) {
   const { first = null, figures = [] } = useCompare((s) => s.comparison) ?? {}
   const zoom = (by: 0.5 | 2) => lookAt(zoomedBy(window, by, compareCursor.now(), until))
   return (
-    <div className="compare-controls">
+    <div className="compare-controls row">
       <InWords names={names} />
       <PopoverButton title="The numbers" text="The numbers">
         {() => <Figures {...{ figures, names }} at={until} />}
@@ -63,12 +63,8 @@ function Controls({ names }: { names: Pair<string> }) {
         First difference
       </Tool>
       <span className="compare-zoom">
-        <Tool className="icon-button" label="Half as much time" title="Half as much time" onClick={() => zoom(0.5)}>
-          <Icon name="plus" />
-        </Tool>
-        <Tool className="icon-button" label="Twice as much time" title="Twice as much time" onClick={() => zoom(2)}>
-          <Icon name="minus" />
-        </Tool>
+        <IconButton icon="plus" label="Half as much time" onClick={() => zoom(0.5)} />
+        <IconButton icon="minus" label="Twice as much time" onClick={() => zoom(2)} />
       </span>
     </div>
   )
@@ -80,20 +76,13 @@ function InWords({ names }: { names: Pair<string> }) {
   const end = useCompare((s) => s.end)
   const until = useCompare((s) => s.until)
   const first = useCompare((s) => s.comparison?.first)
+  const none = first === null ? 'All their events are the same.' : 'Both are being compared…'
   return (
     <p className="compare-words" role="status" data-differs={stride !== null && differs(stride) ? true : undefined}>
       {end === 1 && `Nothing more happens in either up to ${formatInstant(until)}, where the comparison ends. `}
       {end === -1 && 'This is the start of both. '}
       {end === null && stride !== null && strideText(stride, names)}
-      {end === null && stride === null && (
-        <span className="dim">
-          {first
-            ? differenceText(first, names)
-            : first === null
-              ? 'All their events are the same.'
-              : 'Both are being compared…'}
-        </span>
-      )}
+      {end === null && stride === null && <span className="dim">{first ? differenceText(first, names) : none}</span>}
     </p>
   )
 }
@@ -137,14 +126,7 @@ function Diagrams({ sides }: { sides: Pair<CompareSide> }) {
     >
       {width > 0 &&
         SIDES.map((i) => (
-          <Diagram
-            key={i}
-            side={sides[i]}
-            window={window}
-            width={width}
-            left={left}
-            axis={i === 0 ? AXIS * scale : 0}
-          />
+          <Diagram key={i} side={sides[i]} {...{ window, width, left }} axis={i === 0 ? AXIS * scale : 0} />
         ))}
       {isIn && (
         <div

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { withFullStop } from '../../../features/situation/sentences.ts'
 import { comparedText, saysOf, sentenceOf } from '../../../features/what-if/sentences.ts'
@@ -20,6 +20,7 @@ import { TwoCurves } from './TwoCurves.tsx'
 import type { Contrast } from '../../../features/what-if/verdict.ts'
 import { twinStops } from '../../core/stops/list.ts'
 import { playerOf } from '../../core/stops/player.ts'
+import { useViewFocus } from '../../play/survey/use-view-focus.ts'
 import '../../play/survey/survey.css'
 import '../compare.css'
 import './what-if.css'
@@ -28,8 +29,7 @@ const setCovered = (isCovered: boolean): void => useCompare.setState({ isCovered
 
 /** A run beside its twin, in the place of stage, caption and dock. `share` is the content of its *Share*. */
 export function WhatIfView({ share }: { share: ReactNode }) {
-  const root = useRef<HTMLElement>(null)
-  const embedded = useStore((s) => s.embedded)
+  const root = useViewFocus()
   const isPresenting = useStore((s) => s.presenting !== null)
   const isCovered = useCompare((s) => s.isAsking || (s.isCovered && isPresenting))
   const isBusy = useCompare((s) => s.isJudging)
@@ -41,14 +41,9 @@ export function WhatIfView({ share }: { share: ReactNode }) {
   })
   const hasCauses = useTwinCauses((causes) => causes !== null) && !isCovered
   useCompareKeys()
-  const leave = () => actions.openDialog(null)
   const player = playerOf({ stops: twinStops(), index: isCovered ? 0 : 1, show: (to) => setCovered(to === 0) })
-  const { position, next = leave, back = leave } = player
+  const { position, next = actions.closeDialog, back = actions.closeDialog } = player
   useLeading(isPresenting ? { ...position, next, back, isSettled: true, isCue: true } : null)
-  // The button that opened it is gone. An embed must not take the keys from its deck.
-  useEffect(() => {
-    if (!embedded) root.current?.focus()
-  }, [embedded])
   return (
     <main ref={root} className="what-if" tabIndex={-1} lang="en" aria-label="What if…" data-busy={isBusy || undefined}>
       <div className="what-if-picture">
@@ -157,15 +152,10 @@ function Conclusion({ isCovered, isHidden, children }: ConclusionProps) {
   const problem = useCompare((s) => s.problem)
   const arrival = useCompare((s) => s.arrival)
   const heading = verdict === null ? 'Replaying both runs…' : sentenceOf(names[1], verdict, luck)
+  const question = isCovered ? `${names[1]}: what happens?` : null
   return (
     <div className="what-if-words" role="status" hidden={isHidden}>
-      <h2>
-        {problem === null
-          ? isCovered
-            ? `${names[1]}: what happens?`
-            : heading
-          : `One of the two stopped: ${problem}.`}
-      </h2>
+      <h2>{problem === null ? (question ?? heading) : `One of the two stopped: ${problem}.`}</h2>
       {!isCovered && verdict && (
         <p>
           {verdict.caveats.length > 0 && <strong>With the change: {verdict.caveats.slice(0, 2).join(' ')} </strong>}

@@ -1,12 +1,12 @@
-import type { Result } from '../../../base/result.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
 import { configured, hasMistake, withMistake } from '../../../features/definition/config.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import { serverCount } from '../../../features/definition/setup.ts'
 import { hasFixedServers, setupAt } from '../../../features/what-if/variation.ts'
 import type { Run } from '../../../kernel/run.ts'
-import { type Change, type Field, BUILT_IN_SOURCE, type SwitchField } from '../../play/settings/settings-field.ts'
+import { BUILT_IN, type Change, type Field, type SwitchField } from '../../play/settings/settings-field.ts'
 import { fieldsOf } from '../../play/settings/settings.ts'
+import { ok } from '../../../base/result.ts'
 
 /** A setting that can be varied: a number, a switch or a choice. */
 export type Changeable = Exclude<Field, { kind: 'distribution' }>
@@ -40,13 +40,9 @@ function mistakeField(lab: AnyLab, config: object, mistake: AnyLab['mistakes'][n
     kind: 'switch',
     label: mistake.label,
     says: mistake.breaks,
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     value: hasMistake(lab, config, mistake),
-    change: (on): Result<Change> => ({
-      ok: true,
-      value: { command: { type: 'configure', config: withMistake(lab, config, mistake, on) } },
-    }),
+    change: (on) => ok({ command: { type: 'configure', config: withMistake(lab, config, mistake, on) } }),
   }
 }
 

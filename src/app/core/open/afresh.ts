@@ -7,7 +7,7 @@ import type { Script } from '../../../features/script/script.ts'
 import { detourOf, keepsQuestion } from '../lesson/detour.ts'
 import { sequelOf } from '../lesson/answers.ts'
 import { keepOwnText } from './own-text.ts'
-import type { PageActions, PageState } from '../state.ts'
+import type { PageState } from '../state.ts'
 import { type Change, useStore, update } from '../store.ts'
 import { startText } from '../../../features/start/start-of.ts'
 import { keptStartProblem, loadStart } from '../../../features/start/read-start.ts'
@@ -15,6 +15,7 @@ import { amended, unguided } from '../mode.ts'
 import { controller } from '../controller/page.ts'
 import { captureRun, offerUndo } from '../address/left-runs.ts'
 import { withUnanswered } from '../keep/unanswered.ts'
+import type { NewRun } from '../../../features/controls/control.ts'
 
 const get = useStore.getState
 
@@ -82,7 +83,7 @@ function withoutScenario(state: PageState): Change {
 }
 
 /** Starts a fresh run with the current settings and these overrides. A story goes on there if it answers the control. */
-export async function beginWith(...[change, control]: Parameters<PageActions['beginWith']>): Promise<void> {
+export async function beginWith(change: NewRun, control?: string): Promise<void> {
   const engine = get().lab?.engine
   if (engine !== undefined && startText(change.config ?? {}) !== '') await loadStart(engine)
   const { lab, run, frame } = get()

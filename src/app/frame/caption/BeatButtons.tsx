@@ -1,5 +1,6 @@
 import { type ComponentProps, useEffect, useRef } from 'react'
 import { useLabels } from './language.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import './beat-buttons.css'
 
 /** The way back, left of the caption. Without `onClick`, only its room is kept. */
@@ -11,9 +12,9 @@ export function BackButton(
   return (
     <span className="beat-progress" {...place}>
       {onClick !== undefined && (
-        <button type="button" className="button beat-back" title={`${label} (←)`} onClick={onClick}>
+        <Button className="beat-back" title={`${label} (←)`} onClick={onClick}>
           <span>{label}</span>
-        </button>
+        </Button>
       )}
     </span>
   )

@@ -2,6 +2,7 @@ import { memo, type ReactNode } from 'react'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { useLabels } from './language.ts'
 import { type Hint, hintText } from '../../../features/narration/hint.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import './caption.css'
 
 interface CaptionViewProps {
@@ -37,15 +38,9 @@ export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
   const hint = hintText(props.hint)
   const say = useLabels()
   const why = (
-    <button
-      type="button"
-      className="link-button caption-why"
-      title="Show the causes (Y)"
-      disabled={!onWhy}
-      onClick={onWhy}
-    >
+    <LinkButton className="caption-why" title="Show the causes (Y)" disabled={!onWhy} onClick={onWhy}>
       {say('why')}
-    </button>
+    </LinkButton>
   )
   const layout = tools ? { 'data-tools': '' } : guide ? { 'data-guided': '' } : {}
   return (

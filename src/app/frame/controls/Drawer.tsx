@@ -1,15 +1,12 @@
-import { type ReactNode, useEffect, useId, useRef } from 'react'
+import { type ReactNode, useEffect, useId, useRef, type RefObject, useLayoutEffect } from 'react'
 import { flushSync } from 'react-dom'
-import { Icon } from '../../../ui/icons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
-import { type CaptionPlace, useAtCaption } from './use-at-caption.ts'
+import { CloseButton, closeOnEscape } from './closing.tsx'
 import './drawer.css'
 
 const LEAST_WIDTH_BESIDE = 1000
-
-const closeDialog = () => actions.openDialog(null)
 
 interface DrawerProps {
   title: string
@@ -26,7 +23,7 @@ interface DrawerProps {
  * A non-modal dialog beside the stage, or below it on a phone, so that the run stays visible and usable. Escape closes
  * it and restores focus.
  */
-export function Drawer({ title, mayFloat = false, atCaption, onClose = closeDialog, children }: DrawerProps) {
+export function Drawer({ title, mayFloat = false, atCaption, onClose = actions.closeDialog, children }: DrawerProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   const heading = useId()
@@ -51,23 +48,46 @@ export function Drawer({ title, mayFloat = false, atCaption, onClose = closeDial
       data-floating={isFloating ? '' : undefined}
       data-at-caption={atCaption}
       aria-labelledby={heading}
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
-        event.preventDefault()
-        close()
-      }}
+      onKeyDown={(event) => closeOnEscape(event, close)}
     >
       <section>
-        <header>
+        <header className="dialog-head">
           <h2 id={heading} className={atCaption && 'visually-hidden'}>
             {title}
           </h2>
-          <button type="button" className="icon-button" aria-label="Close" title="Close (Esc)" onClick={close}>
-            <Icon name="close" />
-          </button>
+          <CloseButton onClick={close} />
         </header>
         {children}
       </section>
     </dialog>
   )
+}
+
+/** A card lies `over` the caption's words, or just `above` them. */
+type CaptionPlace = 'over' | 'above'
+
+const MARGIN = 8
+const LEAST_WIDTH = 560
+
+/** Tells a card's styles where the caption is. The card takes no room, so the stage keeps its layout. */
+function useAtCaption(card: RefObject<HTMLElement | null>, place: CaptionPlace | undefined): void {
+  useLayoutEffect(() => {
+    if (place === undefined) return
+    const caption = document.querySelector('.caption')
+    // A story's buttons stay free.
+    const words = caption?.hasAttribute('data-tools') ? caption : caption?.querySelector('[data-words-top]')
+    const follow = () => {
+      const found = words?.getBoundingClientRect()
+      const box = found?.height ? found : new DOMRect(0, innerHeight - MARGIN, innerWidth, 0)
+      const width = Math.min(Math.max(box.width, LEAST_WIDTH), innerWidth - (innerWidth > 640 ? 40 : 2 * MARGIN))
+      const left = Math.min(Math.max(MARGIN, box.left + (box.width - width) / 2), innerWidth - width - MARGIN)
+      const bottom = Math.max(0, innerHeight - (place === 'over' ? box.bottom : box.top - MARGIN))
+      const sizes = { left, width, bottom, height: place === 'over' ? box.height : 0 }
+      for (const [name, value] of Object.entries(sizes)) card.current?.style.setProperty(`--card-${name}`, `${value}px`)
+    }
+    const observer = new ResizeObserver(follow)
+    for (const element of [document.body, words]) if (element) observer.observe(element)
+    follow()
+    return () => observer.disconnect()
+  }, [card, place])
 }

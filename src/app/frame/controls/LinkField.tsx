@@ -1,6 +1,8 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { MODIFIER } from '../../../ui/controls/modifier-key.ts'
 import { MAX_LINK, SAFE_LINK } from '../../../files/saved-runs/link.ts'
+import { PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import { copyText } from './clipboard.ts'
 import './link-field.css'
 
 interface LinkFieldProps {
@@ -17,11 +19,11 @@ interface LinkFieldProps {
 /** An address to copy, with how long it is; one that is too long for any browser is not offered. */
 export function LinkField({ address, says, label = 'Link', fingerprint, caution = null }: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null)
-  const [copied, setCopied] = useState<'copied' | 'by hand' | null>(null)
+  const [copied, setCopied] = useState<boolean | null>(null)
   const { length } = address
   const copy = async () => {
     field.current?.select()
-    setCopied(await toClipboard(address))
+    setCopied(await copyText(address))
   }
   if (length > MAX_LINK)
     return <p>This run is too long for a link ({length.toLocaleString('en')} characters). Save it as a file.</p>
@@ -29,14 +31,19 @@ export function LinkField({ address, says, label = 'Link', fingerprint, caution 
     <>
       <p className="dim">{says}</p>
       <div className="share-link" data-first="">
-        <input ref={field} readOnly aria-label={label} value={address} onFocus={({ target }) => target.select()} />
-        <button type="button" className="button primary" onClick={() => void copy()}>
-          {copied === 'copied' ? 'Copied' : 'Copy'}
-        </button>
+        <input
+          ref={field}
+          className="input"
+          readOnly
+          aria-label={label}
+          value={address}
+          onFocus={({ target }) => target.select()}
+        />
+        <PrimaryButton onClick={() => void copy()}>{copied ? 'Copied' : 'Copy'}</PrimaryButton>
       </div>
       <p className="share-facts dim" role="status">
-        {copied === 'by hand' && `The browser does not let the page copy; the link is marked, press ${MODIFIER} C. `}
-        {copied === 'copied' && 'Copied. '}
+        {copied === false && `The browser does not let the page copy; the link is marked, press ${MODIFIER} C. `}
+        {copied && 'Copied. '}
         {length.toLocaleString('en')} characters
         {fingerprint !== null && (
           <>
@@ -52,14 +59,4 @@ export function LinkField({ address, says, label = 'Link', fingerprint, caution 
       )}
     </>
   )
-}
-
-async function toClipboard(text: string): Promise<'copied' | 'by hand'> {
-  try {
-    await navigator.clipboard.writeText(text)
-    return 'copied'
-  } catch {
-    // Without a secure address or leave, there is no clipboard.
-    return 'by hand'
-  }
 }

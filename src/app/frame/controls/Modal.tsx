@@ -1,10 +1,8 @@
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { actions } from '../../core/actions.ts'
-import { Icon } from '../../../ui/icons.tsx'
 import { useModal } from './use-modal.ts'
+import { CloseButton } from './closing.tsx'
 import './modal.css'
-
-const closeDialog = (): void => actions.openDialog(null)
 
 interface Props {
   title: string
@@ -15,7 +13,7 @@ interface Props {
 }
 
 /** A native modal dialog, open while rendered. Traps focus and restores it on close. */
-export function Modal({ title, className, onClose: close = closeDialog, children }: Props) {
+export function Modal({ title, className, onClose: close = actions.closeDialog, children }: Props) {
   const dialog = useModal()
   const heading = useId()
   const outside = useBackdropClick(close)
@@ -31,11 +29,9 @@ export function Modal({ title, className, onClose: close = closeDialog, children
       }}
     >
       <div className="modal-body">
-        <header>
+        <header className="dialog-head">
           <h2 id={heading}>{title}</h2>
-          <button type="button" className="icon-button" aria-label="Close" title="Close (Esc)" onClick={close}>
-            <Icon name="close" />
-          </button>
+          <CloseButton onClick={close} />
         </header>
         {children}
       </div>

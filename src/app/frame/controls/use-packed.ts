@@ -1,15 +1,8 @@
-import { useEffect, useState } from 'react'
+import { useCallback } from 'react'
+import { useLate } from '../../../ui/later.ts'
 
 /** Calls `pack` when the dialog opens and returns the result, or null while pending. `pack` must be stable. */
 export function usePacked<T>(pack: () => Promise<T | null>): T | 'failed' | null {
-  const [packed, setPacked] = useState<T | 'failed' | null>(null)
-  // Ignore the result if the dialog has closed.
-  useEffect(() => {
-    let open = true
-    void pack().then((got) => open && setPacked(got ?? 'failed'))
-    return () => {
-      open = false
-    }
-  }, [pack])
-  return packed
+  const load = useCallback(async () => (await pack()) ?? 'failed', [pack])
+  return useLate<T | 'failed'>(load, true)
 }

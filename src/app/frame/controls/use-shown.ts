@@ -8,9 +8,9 @@ import type { PageState } from '../../core/state.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { pressProcess } from '../stage/process-commands.ts'
-import { READING_MS, useSlowly } from './use-throttled.ts'
 import { features } from '../../core/features.ts'
 import { tracked } from '../../../ui/unsettled.ts'
+import { useReadable } from './use-throttled.ts'
 
 /** A lab and a frame that belongs to it. */
 export interface Shown {
@@ -50,10 +50,7 @@ class Kept {
 }
 
 /** The lab and frame, throttled during playback. For text, not animation. */
-export function useShownSlowly(): Shown | null {
-  const pace = useStore((s) => (s.playing ? READING_MS : 0))
-  return useSlowly(shownOf, pace)
-}
+export const useShownSlowly = (): Shown | null => useReadable(shownOf)
 
 let last: Shown | null = null
 

@@ -52,3 +52,12 @@ export function useSlowly<T>(select: (state: PageState) => T, intervalMs: number
   }, [select, intervalMs])
   return shown
 }
+
+/** Like `useSlowly`, but only playback slows it down. */
+export function useReadable<T>(select: (state: PageState) => T, intervalMs = READING_MS): T {
+  const playing = useStore((s) => s.playing)
+  return useSlowly(select, playing ? intervalMs : 0)
+}
+
+export const wholeState = (state: PageState): PageState => state
+export const storiesOf = ({ stories }: PageState) => stories

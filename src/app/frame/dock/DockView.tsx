@@ -74,11 +74,9 @@ function StepButton({ by, disabled, onStep }: { by: 1 | -1; disabled: string | n
   )
 }
 
-export function PlayButton({
-  playing,
-  disabled = null,
-  onToggle,
-}: Pick<DockViewProps, 'playing' | 'disabled' | 'onToggle'>) {
+type PlayProps = Pick<DockViewProps, 'playing' | 'disabled' | 'onToggle'>
+
+export function PlayButton({ playing, disabled = null, onToggle }: PlayProps) {
   const name = playing ? 'Pause' : 'Play'
   return (
     <Tool className="dock-play" label={name} title={`${name} (Space)`} disabled={disabled} onClick={onToggle}>

@@ -1,4 +1,3 @@
-import { useRef, useState } from 'react'
 import { PopoverDialog } from '../../../ui/controls/Popover.tsx'
 import { useLabControls } from '../../../ui/controls/row/lab-controls.ts'
 import { SettingsGroup } from '../../../ui/controls/row/StageControls.tsx'
@@ -6,32 +5,20 @@ import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
+import { usePopoverButton } from '../controls/closing.tsx'
 
 /** Takes the place of *Settings* where the stage has no room for every control: on a phone, and in a presentation. */
 export function HiddenControls() {
-  const [isOpen, setOpen] = useState(false)
-  const opener = useRef<HTMLButtonElement>(null)
-  const close = (returnsFocus: boolean) => {
-    setOpen(false)
-    if (returnsFocus) opener.current?.focus()
-  }
+  const { isOpen, close, button } = usePopoverButton()
   return (
     <div className="dock-hidden">
-      <button
-        ref={opener}
-        type="button"
-        className="button quiet opens-part"
-        aria-label="More controls"
-        title="More controls"
-        aria-haspopup="dialog"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <QuietButton className="opens-part" aria-label="More controls" title="More controls" {...button}>
         <Icon name="sliders" size={20} />
-      </button>
+      </QuietButton>
       {isOpen && (
         <PopoverDialog label="More controls" className="hidden-controls" takesKeys onClose={close}>
-          <Contents onLeave={() => close(true)} />
+          <Contents onLeave={close} />
         </PopoverDialog>
       )}
     </div>

@@ -2,6 +2,7 @@ import { formatInstant } from '../../../base/units.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { useThrottled } from '../controls/use-throttled.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 /** Shows the progress of a long seek or search, with a stop button. */
 export function ProgressNote() {
@@ -29,9 +30,9 @@ export function ProgressNote() {
         aria-label={`Running on to ${formatInstant(progress.target)}`}
       />
       <span className="mono">{formatInstant(progress.at)}</span>
-      <button type="button" className="button quiet small" title="Stop here" onClick={stop}>
+      <QuietButton className="small" title="Stop here" onClick={stop}>
         Stop
-      </button>
+      </QuietButton>
     </div>
   )
 }

@@ -1,5 +1,6 @@
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 export const QrButton = () => (
   <Tool
@@ -10,4 +11,14 @@ export const QrButton = () => (
   >
     QR
   </Tool>
+)
+
+/** The last buttons of the dock while presenting. */
+export const TalkButtons = () => (
+  <>
+    <QrButton />
+    <QuietButton className="dock-end" title="End the presentation (Esc)" onClick={() => actions.setPresenting(null)}>
+      End
+    </QuietButton>
+  </>
 )

@@ -1,17 +1,19 @@
-import { memo, useEffect, useMemo, useRef, useState } from 'react'
+import { memo, useMemo, useState } from 'react'
 import { type Micros, SECOND } from '../../../base/units.ts'
 import { actions } from '../../core/actions.ts'
-import { useSlowly } from '../controls/use-throttled.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { onDiagramWindow } from './shown-window.ts'
 import { cursor } from '../../core/time/playback.ts'
 import { isMarked, marksOf } from '../../core/time/scale.ts'
 import { endlessScale, linearScale, type Scale, useStoryScale } from './scale.ts'
 import { ScrubberView } from './ScrubberView.tsx'
-import { type Rail, useRails } from './use-rails.ts'
 import { makingOf } from '../../core/mode.ts'
 import { features } from '../../core/features.ts'
+import { flushSeek, seekSoon } from './seek-soon.ts'
+import { storiesOf, useReadable } from '../controls/use-throttled.ts'
+import { useDiagramWindow } from './shown-window.ts'
+import type { AnyRun, Tree } from '../../../engine/messages.ts'
+import { forkOf } from './fork.ts'
 
 /** Update interval of the marks during playback. */
 const MARKS_MS = 400
@@ -28,7 +30,7 @@ export const Scrubber = memo(function Scrubber() {
   // The scale stays still during a drag.
   const [held, setHeld] = useState<Micros | null>(null)
   const end = held ?? wanted
-  const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? MARKS_MS : 0)
+  const stories = useReadable(storiesOf, MARKS_MS)
   const isEditing = useStore((s) => makingOf(s) === 'edit')
   const hasDiagram = useStore((s) => s.timeline)
   const scale = useScale(end, hasDiagram || isEditing)
@@ -62,7 +64,6 @@ function useScale(end: Micros, isLinear: boolean): Scale {
   return isLinear ? own : (story ?? own)
 }
 
-const storiesOf = ({ stories }: PageState) => stories
 const reached = () => useStore.getState().reached
 
 function endOf({ lab, reached }: PageState, furthest: Micros): Micros {
@@ -71,31 +72,11 @@ function endOf({ lab, reached }: PageState, furthest: Micros): Micros {
   return least * GROWTH ** steps
 }
 
-let pending: Micros | null = null
-
-/** A drag seeks once per painted frame. */
-function seekSoon(at: Micros): void {
-  if (pending === null) requestAnimationFrame(flushSeek)
-  pending = at
-}
-
-function flushSeek(): void {
-  if (pending !== null) actions.seek(pending)
-  pending = null
-}
-
 function DiagramWindow({ end }: { end: Micros }) {
-  const box = useRef<HTMLDivElement>(null)
-  useEffect(
-    () =>
-      onDiagramWindow(({ from, to }) => {
-        const left = Math.min(1, from / end)
-        const right = Math.min(1, to / end)
-        box.current?.style.setProperty('transform', `translateX(${100 * left}%) scaleX(${right - left})`)
-      }),
-    [end],
-  )
-  return <div ref={box} className="scrubber-window" />
+  const { from, to } = useDiagramWindow()
+  const left = Math.min(1, from / end)
+  const transform = `translateX(${100 * left}%) scaleX(${Math.min(1, to / end) - left})`
+  return <div className="scrubber-window" style={{ transform }} />
 }
 
 /** Other branches are lines above the track, each rising from its fork. The keyboard reaches them under *Branches*. */
@@ -113,3 +94,28 @@ function Rails({ rails, share }: { rails: readonly Rail[]; share: (at: Micros) =
     />
   ))
 }
+
+/** Another branch, from its fork to the furthest instant that it reached. */
+interface Rail {
+  id: number
+  name: string
+  from: Micros
+  to: Micros
+}
+
+/** Rails for the latest branches, each starting where it diverges from the current run. */
+function useRails(): readonly Rail[] {
+  const tree = useStore((s) => s.tree)
+  const commands = useStore((s) => s.run?.commands ?? NOTHING)
+  return useMemo(() => railsOf(tree, commands), [tree, commands])
+}
+
+function railsOf({ branches }: Tree, commands: AnyRun['commands']): readonly Rail[] {
+  return branches.slice(-MOST_RAILS).map(({ id, name, reached, commands: theirs }) => {
+    const { at } = forkOf(theirs, commands)
+    return { id, name, from: Math.min(at, reached), to: reached }
+  })
+}
+
+const MOST_RAILS = 3
+const NOTHING: AnyRun['commands'] = []

@@ -1,7 +1,9 @@
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import { useOutsidePress } from '../../../ui/controls/Menu.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { FASTEST, formatSpeed, fromSlider, SLOWEST, toSlider } from '../../core/time/speed.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
+import { closeOnEscape, usePopoverButton } from '../controls/closing.tsx'
 
 interface SpeedButtonProps {
   /** Simulated seconds per second. */
@@ -13,11 +15,10 @@ interface SpeedButtonProps {
 
 /** Shows the speed, and opens a slider from 0.01 to 100 simulated seconds per second, or maximum. */
 export function SpeedButton({ speed, onSpeed, auto }: SpeedButtonProps) {
-  const [open, setOpen] = useState(false)
+  const { isOpen, close, button } = usePopoverButton()
   const place = useRef<HTMLDivElement>(null)
-  const button = useRef<HTMLButtonElement>(null)
   const before = useRef(1)
-  useOutsidePress(place, () => setOpen(false))
+  useOutsidePress(place, () => close(false))
   const max = !Number.isFinite(speed)
   const name = auto?.isOn ? 'Auto' : formatSpeed(speed)
   const toggleMax = () => {
@@ -25,29 +26,17 @@ export function SpeedButton({ speed, onSpeed, auto }: SpeedButtonProps) {
     onSpeed(max ? before.current : Number.POSITIVE_INFINITY)
   }
   return (
-    <div
-      ref={place}
-      className="speed"
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape' || !open) return
-        event.preventDefault()
-        setOpen(false)
-        button.current?.focus()
-      }}
-    >
-      <button
-        ref={button}
-        type="button"
-        className="button quiet"
+    <div ref={place} className="speed" onKeyDown={(event) => isOpen && closeOnEscape(event, close)}>
+      <QuietButton
         aria-label={`Speed: ${name}`}
-        aria-expanded={open}
         title={`Speed ([ and ])${auto?.isOn ? `: ${formatSpeed(speed)} while nothing happens` : ''}`}
-        onClick={() => setOpen(!open)}
+        {...button}
+        aria-haspopup={undefined}
       >
         {name}
         {auto?.isHurrying && <Icon name="fastForward" size={12} />}
-      </button>
-      {open && (
+      </QuietButton>
+      {isOpen && (
         <div className="speed-panel card">
           {auto && <AutoSwitch isOn={auto.isOn} onPress={() => (auto.isOn ? onSpeed(speed) : auto.turnOn())} />}
           <p>Simulated seconds per second</p>
@@ -62,9 +51,9 @@ export function SpeedButton({ speed, onSpeed, auto }: SpeedButtonProps) {
             aria-valuetext={max ? 'as fast as it goes' : `${formatSpeed(speed)} simulated seconds per second`}
             onChange={(event) => onSpeed(fromSlider(Number(event.currentTarget.value)))}
           />
-          <button type="button" className="button" aria-pressed={max} title="As fast as it goes" onClick={toggleMax}>
+          <Button aria-pressed={max} title="As fast as it goes" onClick={toggleMax}>
             max
-          </button>
+          </Button>
         </div>
       )}
     </div>
@@ -75,9 +64,9 @@ function AutoSwitch({ isOn, onPress }: { isOn: boolean; onPress(): void }) {
   return (
     <>
       <span className="speed-about">Slow motion for your actions, and fast-forward through waits</span>
-      <button type="button" className="button" aria-pressed={isOn} onClick={onPress}>
+      <Button aria-pressed={isOn} onClick={onPress}>
         Auto
-      </button>
+      </Button>
     </>
   )
 }

@@ -17,32 +17,19 @@ const STEP = 0.01
  * The instant that a key seeks to. Left and Right move a little, Up and Down by mark, PageUp and PageDown by story,
  * Home and End to the ends. Undefined for other keys.
  */
-export function keyTarget(
-  key: string,
-  shift: boolean,
-  { now, reached, span, stories, marks }: Walk,
-): Micros | undefined {
+export function keyTarget(key: string, shift: boolean, walk: Walk): Micros | undefined {
+  const { now, reached, span, stories, marks } = walk
   const step = Math.round(span * STEP * (shift ? 10 : 1))
-  switch (key) {
-    case 'ArrowRight':
-      return now + step
-    case 'ArrowLeft':
-      return Math.max(0, now - step)
-    case 'ArrowUp':
-      return markBeside(marks, now, 1)?.at ?? markBeside(stories, now, 1)?.at
-    case 'ArrowDown':
-      return markBeside(marks, now, -1)?.at ?? markBeside(stories, now, -1)?.at
-    case 'PageUp':
-      return markBeside(stories, now, 1)?.at
-    case 'PageDown':
-      return markBeside(stories, now, -1)?.at
-    case 'Home':
-      return 0
-    case 'End':
-      return reached
-    default:
-      return undefined
-  }
+  return {
+    ArrowRight: now + step,
+    ArrowLeft: Math.max(0, now - step),
+    ArrowUp: markBeside(marks, now, 1)?.at ?? markBeside(stories, now, 1)?.at,
+    ArrowDown: markBeside(marks, now, -1)?.at ?? markBeside(stories, now, -1)?.at,
+    PageUp: markBeside(stories, now, 1)?.at,
+    PageDown: markBeside(stories, now, -1)?.at,
+    Home: 0,
+    End: reached,
+  }[key]
 }
 
 export const isWalkKey = (key: string): boolean => /^(Arrow(Left|Right|Up|Down)|PageUp|PageDown|Home|End)$/.test(key)

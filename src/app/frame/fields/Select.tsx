@@ -14,7 +14,7 @@ interface SelectProps<V> extends Omit<ComponentProps<'select'>, 'value' | 'onCha
   /** Omit it for a list of actions, which always shows its `prompt`. */
   value?: V
   prompt?: string
-  onChange(value: V): void
+  onChange(value: NoInfer<V>): void
 }
 
 /** A native list to choose from. */

@@ -40,12 +40,7 @@ function Progress({ state, kept, files, bytes }: OfflineCopy) {
         The whole copy is a download of about {megabytes(bytes.compressed)}, and takes {megabytes(bytes.stored)} of
         storage.
       </p>
-      <progress
-        aria-label="Files kept"
-        value={kept}
-        max={files}
-        style={{ width: '100%', accentColor: 'var(--accent)' }}
-      />
+      <progress aria-label="Files kept" value={kept} max={files} style={{ width: '100%' }} />
       <footer>
         <span className="dim">
           {kept.toLocaleString('en')} of {files.toLocaleString('en')} files

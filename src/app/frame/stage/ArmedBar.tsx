@@ -14,7 +14,6 @@ import { pressablesOf } from '../../../features/controls/find-control.ts'
 import type { WorldView } from '../../../features/narration/world-view.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import { whyDisabled } from '../../../ui/controls/row/row-context.ts'
-import { Icon } from '../../../ui/icons.tsx'
 import { arm, preview } from '../../../ui/stage/verbs/armed.ts'
 import { markOf } from '../../../ui/stage/verbs/focus-server.ts'
 import { sideNames } from '../../../ui/stage/verbs/Gaps.tsx'
@@ -25,6 +24,8 @@ import { mayBegin, type Shown, useShownSlowly } from '../controls/use-shown.ts'
 import { pageControls, perform } from '../dock/press.ts'
 import { processCommands } from '../../../features/controls/process-commands.ts'
 import { attempt, question } from './process-commands.ts'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../fields/Select.tsx'
 import './armed-bar.css'
 
 type Step = 'start' | 'one' | 'way'
@@ -60,15 +61,14 @@ export function ArmedBar({ tool }: { tool: 'crash' | 'cut' }) {
       {shown && tool === 'cut' && step === 'start' && <Cuts shown={shown} onStep={setStep} />}
       {world && step === 'one' && <CutOneOff world={world} />}
       {world && step === 'way' && <OneWay world={world} />}
-      <button
-        type="button"
-        className="icon-button quiet"
-        aria-label="Cancel"
+      <IconButton
+        icon="close"
+        size={13}
+        className="quiet"
+        label="Cancel"
         title="Cancel (Esc)"
         onClick={() => arm(null)}
-      >
-        <Icon name="close" size={13} />
-      </button>
+      />
     </div>
   )
 }
@@ -177,43 +177,18 @@ function Servers({ ids, offer }: { ids: readonly ProcessId[]; offer(id: ProcessI
   if (ids.length <= MOST_BUTTONS) return ids.map((id) => offer(id, true))
   return (
     <>
-      <Select label="Server" ids={ids} value={chosen} onChange={choose} />
+      <Select label="Server" options={optionsOf(ids)} value={chosen} onChange={choose} />
       {offer(chosen, false)}
     </>
   )
 }
 
-function Select(props: {
-  label: string
-  ids: readonly ProcessId[]
-  value: string
-  onChange(id: string): void
-  children?: ReactNode
-}) {
-  const { label, ids, value, onChange, children } = props
-  return (
-    <select
-      className="input"
-      aria-label={label}
-      value={value}
-      onChange={(event) => onChange(event.currentTarget.value)}
-    >
-      {children}
-      {ids.map((id) => (
-        <option key={id} value={id}>
-          {who(id)}
-        </option>
-      ))}
-    </select>
-  )
-}
+const optionsOf = (ids: readonly ProcessId[]) => ids.map((value) => ({ value, label: who(value) }))
+
+type CutOfferProps = Pick<OfferProps, 'label' | 'children'> & { world: WorldView; pairs: readonly Link[] | null }
 
 /** An offer that adds a cut to those in force. Null stands for more links than can be cut. */
-function CutOffer({
-  world,
-  pairs,
-  ...rest
-}: Pick<OfferProps, 'label' | 'children'> & { world: WorldView; pairs: readonly Link[] | null }) {
+function CutOffer({ world, pairs, ...rest }: CutOfferProps) {
   const command = { type: 'cut', links: linksToCut(world, pairs ?? []) } as const
   const none = command.links.length === 0 ? 'nothing is left to cut there' : null
   const disabled = pairs === null ? `at most ${MOST_CUT_LINKS.toLocaleString('en')} links can be cut at once` : none
@@ -313,17 +288,13 @@ function OneWay({ world }: { world: WorldView }) {
       Let {sideNames(these)} reach the rest
     </Offer>
   )
-  const others = <option value="">all others</option>
+  const choices = (none: string) => [{ value: '', label: none }, ...optionsOf(ids)]
   return (
     <>
       <p>Lose messages from</p>
-      <Select label="From" ids={ids} value={from} onChange={setFrom}>
-        {others}
-      </Select>
+      <Select label="From" options={choices('all others')} value={from} onChange={setFrom} />
       <p>to</p>
-      <Select label="To" ids={ids} value={to} onChange={setTo}>
-        {from === '' ? <option value="">choose</option> : others}
-      </Select>
+      <Select label="To" options={choices(from === '' ? 'choose' : 'all others')} value={to} onChange={setTo} />
       <CutOffer world={world} pairs={from === to ? [] : pairsFrom(from === '' ? ids : [from], to === '' ? ids : [to])}>
         Cut one way
       </CutOffer>

@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react'
-import type { Frame } from '../../../engine/messages.ts'
+import type { Frame, FromEngine } from '../../../engine/messages.ts'
 import { readScenario, type Scenario } from '../../../files/scenario/scenario.ts'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { actions } from '../../core/actions.ts'
 import { type Shown, useLabProps } from '../controls/use-shown.ts'
 import { scenarioFile } from '../../core/open/catalogue.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
-import { openPort } from '../../core/worker/port.ts'
 import { doNothing, IDLE_PROPS } from './idle-props.ts'
 import { Loading } from './Loading.tsx'
 import { keyPartOf } from '../../../files/scenario/beats/pause-beats.ts'
+import { startJob } from '../../core/worker/job.ts'
 
 type Still = Pick<LabProps<unknown>, 'view' | 'world' | 'at' | 'cursor'>
 
@@ -42,21 +42,14 @@ async function stillOf(id: string): Promise<Still> {
 
 function frameOf({ run: value, script, steps, until: at }: Scenario): Promise<Frame> {
   const pause = keyPartOf({ script, steps })
+  const opening = { run: 0, turn: 1, at, window: {}, ...(pause >= 0 && { stopAtPart: pause }) }
   return new Promise((resolve, reject) => {
-    const fail = (why: string) => {
-      port.close()
-      reject(new Error(why))
+    const hear = (message: FromEngine) => {
+      if (message.type !== 'frame' || (message.arrived === undefined && message.moment.at < at)) return
+      engine.close()
+      resolve(message)
     }
-    const port = openPort({
-      died: fail,
-      hear(message) {
-        if (message.type === 'broken') fail(message.text)
-        if (message.type !== 'frame' || (message.arrived === undefined && message.moment.at < at)) return
-        port.close()
-        resolve(message)
-      },
-    })
-    const stop = pause < 0 ? {} : { stopAtPart: pause }
-    port.post({ type: 'open', run: 0, turn: 1, value, script, fired: [], expectations: [], at, ...stop, window: {} })
+    const job = { type: 'open', value, script, fired: [], expectations: [], ...opening } as const
+    const engine = startJob(job, hear, (why) => reject(new Error(why)))
   })
 }

@@ -29,22 +29,16 @@ export interface Shared extends Pick<LabProps<unknown>, 'cursor' | 'playing' | '
   lab: NonNullable<PageState['lab']>
 }
 
+type StageProps = Shared & { run: StagedRun; frame: Frame }
+
 const IDLE = { ...IDLE_PROPS, setWindow: doNothing, study: () => doNothing }
 const NO_VERBS = { crash: false, cut: false, hasMenus: false }
 const MOST_DESCRIBED = 12
 
 /** A lab's picture of a run, only to look at. It fills the element around it. */
-export const ReadOnlyStage = memo(function ReadOnlyStage({
-  lab,
-  run,
-  frame,
-  ...props
-}: Shared & { run: StagedRun; frame: Frame }) {
-  const {
-    view,
-    world,
-    moment: { at },
-  } = frame
+export const ReadOnlyStage = memo(function ReadOnlyStage({ lab, run, frame, ...props }: StageProps) {
+  const { view, world } = frame
+  const { at } = frame.moment
   const answers = useMemo(() => latestAnswers(lab.engine, run.operations, frame.seq), [lab, run, frame])
   const servers = props.playing ? [] : world.processes.filter(({ beside }) => beside === null).slice(0, MOST_DESCRIBED)
   return (

@@ -2,17 +2,13 @@ import { useSyncExternalStore } from 'react'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
+import { onResize } from '../controls/present-scale.ts'
 
 /** Whether a lesson's step shows a panel of Inspect, which must then not cover the stage. */
 export const stepShowsPanel = (state: PageState): boolean =>
   state.details &&
   narratorOf(state) === 'steps' &&
   (state.scenario?.steps[state.step]?.highlight.includes(`panel ${state.panel}`) ?? false)
-
-function onResize(changed: () => void): () => void {
-  addEventListener('resize', changed)
-  return () => removeEventListener('resize', changed)
-}
 
 /** Whether the stage has room only for its servers. */
 export function useBare(): boolean {

@@ -1,10 +1,10 @@
 import { create } from 'zustand'
 import { listOf } from '../../../kit/text.ts'
-import { Icon } from '../../../ui/icons.tsx'
 import { letVersionsGiveWay } from '../../../storage/make-room.ts'
 import { useTrouble } from '../../../storage/trouble.ts'
 import type { Tone } from '../../core/state.ts'
 import { saveBackup } from './save-backup.ts'
+import { Button, IconButton } from '../../../ui/controls/buttons.tsx'
 import './troubles.css'
 
 /** The names of the unsaved data whose notice the user has closed. */
@@ -70,13 +70,11 @@ function Trouble({ children, tone = 'bad', onSave, onClose }: TroubleProps) {
     <p className="notice" data-tone={tone}>
       <span>{children}</span>
       {onSave !== undefined && (
-        <button type="button" className="button small" onClick={onSave}>
+        <Button className="small" onClick={onSave}>
           Save a backup
-        </button>
+        </Button>
       )}
-      <button type="button" className="icon-button" aria-label="Close this notice" onClick={onClose}>
-        <Icon name="close" />
-      </button>
+      <IconButton icon="close" className="quiet" label="Close this notice" onClick={onClose} />
     </p>
   )
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react'
 import type { CloseReason } from '../../../ui/controls/Menu.tsx'
 import { useMenuButton } from '../../../ui/controls/MenuButton.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
@@ -10,11 +10,14 @@ import { useStore } from '../../core/store.ts'
 import { PageTitle } from '../controls/PageTitle.tsx'
 import { Logo } from '../controls/Logo.tsx'
 import { StorageAlert } from '../storage/StorageAlert.tsx'
+import { CloseButton } from '../controls/closing.tsx'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../fields/Select.tsx'
 import './tool-page.css'
 
 const LabMenu = onDemand(async () => (await import('../catalogue/LabMenu.tsx')).LabMenu)
 
-export const closeTool = (): void => actions.openDialog(null)
+export const closeTool = actions.closeDialog
 
 interface ToolPageProps<T> {
   name: string
@@ -42,7 +45,7 @@ export function ToolDialog({ name, title = name, children }: { name: string; tit
     <dialog
       ref={page}
       open
-      className="tool-page"
+      className="tool-page covering-dialog"
       aria-label={name}
       tabIndex={-1}
       onKeyDown={(event) => event.key === 'Escape' && !event.defaultPrevented && closeTool()}
@@ -58,21 +61,11 @@ export function ToolDialog({ name, title = name, children }: { name: string; tit
 export function ToolPage<T extends string>({ name, tabs, tab, onTab, children }: ToolPageProps<T>) {
   return (
     <ToolDialog name={name} title={`${tabs.find(({ value }) => value === tab)?.label} · ${name}`}>
-      <div className="top-bar" data-many={tabs.length > 4 || undefined}>
-        <h1 className="brand" aria-label="Netsplit">
-          <Logo />
-        </h1>
+      <ToolBar data-many={tabs.length > 4 || undefined}>
         <Name name={name} />
         <Segments label="Topics" options={tabs} value={tab} onChange={onTab} />
-        <select className="select" aria-label="Topic" value={tab} onChange={({ target }) => onTab(target.value as T)}>
-          {tabs.map(({ value, label }) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
-        <CloseButton />
-      </div>
+        <Select label="Topic" options={tabs} value={tab} onChange={onTab} />
+      </ToolBar>
       {children}
     </ToolDialog>
   )
@@ -87,19 +80,24 @@ function Name({ name }: { name: string }) {
   }
   return (
     <div className="labs labs-all">
-      <button type="button" className="button quiet" title="All labs and tools" {...button}>
+      <QuietButton title="All labs and tools" {...button}>
         {name}
         <Icon name="chevronDown" />
-      </button>
+      </QuietButton>
       {open && <LabMenu open="" onClose={onClose} />}
     </div>
   )
 }
 
-export function CloseButton() {
+/** The header of a tool's page. */
+export function ToolBar({ children, ...marks }: ComponentProps<'div'>) {
   return (
-    <button type="button" className="icon-button quiet" aria-label="Close" title="Close (Esc)" onClick={closeTool}>
-      <Icon name="close" />
-    </button>
+    <div className="top-bar" {...marks}>
+      <h1 className="brand" aria-label="Netsplit">
+        <Logo />
+      </h1>
+      {children}
+      <CloseButton />
+    </div>
   )
 }

@@ -1,7 +1,7 @@
-import { who } from '../../../base/names.ts'
 import { type CSSProperties, memo, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import type { Micros } from '../../../base/units.ts'
+import { who } from '../../../base/names.ts'
+import { type Micros, formatInstant } from '../../../base/units.ts'
 import { answersIn } from '../../../check/answers/answers.ts'
 import { isWrong, type JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import { isWhole } from '../../../check/history.ts'
@@ -13,8 +13,10 @@ import { useStore } from '../../core/store.ts'
 import { READING_MS, useThrottled } from '../../frame/controls/use-throttled.ts'
 import { faultSpans } from './diagram/faults.ts'
 import { HistoryView } from './HistoryView.tsx'
-import { RunVerdict } from './RunVerdict.tsx'
 import { actionBars, type Bar, toldByRun } from './diagram/track.ts'
+import { LINEARIZABILITY } from '../../../check/linearizability/linearizable.ts'
+import { NUMBERS } from '../../../ui/numbers.ts'
+import { LINEARIZABLE, VerdictBox } from './verdict-parts.tsx'
 import './client-panel.css'
 
 const TransactionsPanel = onDemand(async () => (await import('./transactions/TransactionsPanel.tsx')).TransactionsPanel)
@@ -84,15 +86,9 @@ const RunHistory = memo(function RunHistory({ records, at, acted }: ReturnType<t
     >
       <HistoryView
         key={String(whole)}
-        told={told}
+        {...{ told, conflict, hasLoss, clients, at, faults }}
         {...(!whole && { verdict: <RunVerdict shown={told.bars.length} /> })}
-        conflict={conflict}
-        hasLoss={hasLoss}
         promise={lab.history?.promises ?? null}
-        clients={clients}
-        at={at}
-        faults={faults}
-        onSeek={seek}
         run={{ later, judge, onGo }}
         timed
       />
@@ -137,4 +133,25 @@ function conflictOf(state: PageState): string[] {
   return wrong === undefined ? [] : [...(wrong.against === null ? [] : [wrong.against]), wrong.operation]
 }
 
-const seek = (at: Micros): void => actions.seek(at)
+/** The engine's own verdict, used when the page has dropped the run's earliest operations. */
+function RunVerdict({ shown }: { shown: number }) {
+  const broken = useStore(({ violations, frame }) =>
+    violations.find(({ monitor, at }) => monitor === LINEARIZABILITY && at <= (frame?.moment.at ?? 0)),
+  )
+  const watched = useStore(({ frame }) => frame?.watched.find(({ monitor }) => monitor === LINEARIZABILITY))
+  const verdict = broken ? 'illegal' : watched && watched.undecided === null ? 'ok' : 'unknown'
+  const how = watched ? 'The engine checked every answer as the run went.' : 'This run is too long to be judged here.'
+  const reason = `${how} Shown are the last ${NUMBERS.format(shown)} operations.`
+  return (
+    <VerdictBox verdict={verdict} heading={LINEARIZABLE[verdict]} reason={reason}>
+      {broken && (
+        <p className="verdict-proof">
+          <button type="button" className="verdict-who text-link" onClick={() => actions.seek(broken.at)}>
+            {formatInstant(broken.at)}
+          </button>{' '}
+          {broken.text}
+        </p>
+      )}
+    </VerdictBox>
+  )
+}

@@ -6,11 +6,9 @@ import type { PageState } from '../../core/state.ts'
 import { FirstValue } from './FirstValue.tsx'
 import { HistoryView } from './HistoryView.tsx'
 import { toldByFile } from './diagram/track.ts'
-import { showHistory } from '../../core/open/open-actions.ts'
+import { FileTitle } from './verdict-parts.tsx'
 
 type Foreign = Extract<PageState['foreign'], { history: unknown }>
-
-const NONE: readonly never[] = []
 
 /** A history from a file. Depends only on the file and the initial value, not on the run. */
 export const ForeignHistoryPanel = memo(function ForeignHistoryPanel({ foreign }: { foreign: Foreign }) {
@@ -23,25 +21,19 @@ export const ForeignHistoryPanel = memo(function ForeignHistoryPanel({ foreign }
   const timed = history.times !== null
   return (
     <section className="client-history" aria-label={`The history in ${name}`}>
-      <header className="foreign-title">
-        <div>
-          <h3>{name}</h3>
-          <p className="dim">
-            Judged as a {told.model}.{!timed && ' The file has no times of day, so events are drawn in their order.'}
-          </p>
-          {told.model !== 'mutex' && (
-            <FirstValue
-              initial={assumed === null ? '' : valueText(assumed.value)}
-              hint={hintOf(foreign, initial)}
-              onChange={give}
-            />
-          )}
-        </div>
-        <button type="button" className="button" onClick={() => showHistory(null)}>
-          Back to the run
-        </button>
-      </header>
-      <HistoryView told={told} promise={null} clients={NONE} at={null} faults={NONE} onSeek={null} timed={timed} />
+      <FileTitle name={name}>
+        <p className="dim">
+          Judged as a {told.model}.{!timed && ' The file has no times of day, so events are drawn in their order.'}
+        </p>
+        {told.model !== 'mutex' && (
+          <FirstValue
+            initial={assumed === null ? '' : valueText(assumed.value)}
+            hint={hintOf(foreign, initial)}
+            onChange={give}
+          />
+        )}
+      </FileTitle>
+      <HistoryView told={told} timed={timed} />
     </section>
   )
 })

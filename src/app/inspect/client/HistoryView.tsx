@@ -1,25 +1,15 @@
-import { type ReactNode, useState } from 'react'
-import type { Micros } from '../../../base/units.ts'
+import { type ReactNode, useState, useEffect } from 'react'
 import type { HistoryReader } from '../../../check/reader.ts'
-import type { FaultSpan } from './diagram/faults.ts'
-import { HistoryDiagram } from './diagram/HistoryDiagram.tsx'
+import { HistoryDiagram, type HistoryProps } from './diagram/HistoryDiagram.tsx'
 import { LevelLadder } from './LevelLadder.tsx'
 import { OperationList, type RunRequests } from './OperationList.tsx'
 import type { Bar, DrawnHistory } from './diagram/track.ts'
-import { useJudged } from './use-judged.ts'
 import { UnseenLoss, Verdict } from './Verdict.tsx'
+import { type Judged, JudgeClient } from './judge-client.ts'
 
-interface ViewProps {
-  told: DrawnHistory
-  /** The store's consistency guarantee; null if unknown. */
-  promise: HistoryReader['promises'] | null
-  clients: readonly string[]
-  /** The current moment, or null if there is none. */
-  at: Micros | null
-  faults: readonly FaultSpan[]
-  onSeek: ((at: Micros) => void) | null
-  /** Whether the axis is time, and not the mere order of events. */
-  timed: boolean
+interface ViewProps extends HistoryProps {
+  /** The store's consistency guarantee, if it is known. */
+  promise?: HistoryReader['promises'] | null
   /** The verdict to show for a history that is checked elsewhere. */
   verdict?: ReactNode
   /** The ids of operations to show first. */
@@ -30,21 +20,9 @@ interface ViewProps {
 }
 
 /** Shows a history. A run begins with its requests, and a file with its verdict. */
-export function HistoryView({
-  told,
-  promise,
-  clients,
-  at,
-  faults,
-  onSeek,
-  timed,
-  verdict,
-  conflict = NONE,
-  run,
-  hasLoss = false,
-}: ViewProps) {
+export function HistoryView({ promise = null, verdict, conflict = NONE, run, hasLoss, ...history }: ViewProps) {
+  const { told, timed } = history
   const judged = useJudged(told)
-  const [ordered, setOrdered] = useState(false)
   const [chosen, choose] = useState({ ids: conflict, conflict })
   const pointed = chosen.conflict === conflict ? chosen.ids : conflict
   const point = (bars: readonly Bar[]): void => choose({ ids: bars.map(({ id }) => id), conflict })
@@ -57,19 +35,7 @@ export function HistoryView({
     <>
       {run !== undefined && list}
       {verdict ?? (isLossUnseen ? <UnseenLoss /> : <Verdict {...{ told, judged, promise }} onPoint={point} />)}
-      <HistoryDiagram
-        told={told}
-        judged={judged}
-        clients={clients}
-        at={at}
-        faults={faults}
-        ordered={ordered}
-        onOrder={setOrdered}
-        pointed={pointed}
-        scrolls={pointed !== conflict}
-        onSeek={onSeek}
-        timed={timed}
-      />
+      <HistoryDiagram {...history} judged={judged} pointed={pointed} scrolls={pointed !== conflict} />
       {judged !== null && judged.ladder !== null && !isLossUnseen && (
         <LevelLadder told={told} ladder={judged.ladder} promise={promise} onPoint={point} />
       )}
@@ -79,3 +45,16 @@ export function HistoryView({
 }
 
 const NONE: readonly string[] = []
+
+/** The judgement of a history, kept up to date while it grows; null until the first. */
+function useJudged({ model, initial, operations }: DrawnHistory): Judged | null {
+  const [judged, setJudged] = useState<Judged | null>(null)
+  const [client] = useState(() => new JudgeClient(setJudged))
+  // Terminate the worker on unmount.
+  useEffect(() => () => client.close(), [client])
+  // The judge is outside React.
+  useEffect(() => {
+    if (model !== null) client.ask({ model, initial, operations })
+  }, [client, model, initial, operations])
+  return judged
+}

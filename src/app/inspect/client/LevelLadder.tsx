@@ -17,8 +17,10 @@ export function LevelLadder({ told, ladder, promise, onPoint }: LadderProps) {
   const { rungs, leftOut } = ladder
   return (
     <section className="ladder" aria-labelledby="ladder-title">
-      <h3 id="ladder-title">What it keeps</h3>
-      <ol>
+      <h3 id="ladder-title" className="small-heading">
+        What it keeps
+      </h3>
+      <ol className="plain-list">
         {rungs.toReversed().map((rung) => (
           <li key={rung.level} data-level={rung.level} data-verdict={rung.verdict}>
             <Icon name={RUNG_SIGNS[rung.verdict]} size={13} />
@@ -61,7 +63,7 @@ function Why({ rung: { why }, below, told, onPoint }: WhyProps) {
     <>
       <p>{why.text}</p>
       {bars.length > 0 && (
-        <button type="button" className="ladder-show" onClick={() => onPoint(bars)}>
+        <button type="button" className="text-link" onClick={() => onPoint(bars)}>
           {bars.length === 1 ? 'Show it' : bars.length === 2 ? 'Show both' : `Show all ${bars.length}`}
         </button>
       )}

@@ -11,6 +11,7 @@ import { duration } from '../side/metrics/format.ts'
 import type { Bar } from './diagram/track.ts'
 import type { Judged } from './judge-client.ts'
 import { type RowVerdict, rowVerdict } from './row-verdict.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import './operation-list.css'
 
 const PAGE = 6
@@ -66,7 +67,7 @@ export function OperationList({ bars, judged, isWeak, timed, run }: ListProps) {
           {wrong.text} <u>Show it</u>
         </button>
       )}
-      <ol>
+      <ol className="plain-list">
         {shown.map((bar, i) => (
           <Row
             key={bar.id}
@@ -94,11 +95,7 @@ function Pages({ count, end, onTurn }: { count: number; end: number; onTurn(end:
       <span>
         {NUMBERS.format(end - PAGE + 1)}–{NUMBERS.format(end)} of <b>{NUMBERS.format(count)} requests</b>
       </span>
-      {end + PAGE < count && (
-        <button type="button" className="link-button" onClick={() => onTurn(count)}>
-          Newest
-        </button>
-      )}
+      {end + PAGE < count && <LinkButton onClick={() => onTurn(count)}>Newest</LinkButton>}
       <Tool
         className="icon-button small quiet"
         label="Newer requests"
@@ -168,9 +165,7 @@ function Row({ bar, verdict, longest, onGo }: RowProps) {
         </span>
       </Body>
       {ask !== null && onGo !== undefined && (
-        <button
-          type="button"
-          className="link-button"
+        <LinkButton
           disabled={verdict === LATER}
           aria-label={`Why did ${bar.client} hear this of ${bar.text}?`}
           onClick={() =>
@@ -178,7 +173,7 @@ function Row({ bar, verdict, longest, onGo }: RowProps) {
           }
         >
           Why?
-        </button>
+        </LinkButton>
       )}
     </li>
   )

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Partition, Verdict as Word } from '../../../check/linearizability/linearizability.ts'
+import type { Partition } from '../../../check/linearizability/linearizability.ts'
 import { ignoredText } from '../../../check/linearizability/unusable.ts'
 import { modelNamed } from '../../../check/models.ts'
 import type { Operation } from '../../../check/operation.ts'
@@ -10,6 +10,8 @@ import type { Judged } from './judge-client.ts'
 import { LEVEL_WORDS } from './level-words.ts'
 import { NUMBERS } from '../../../ui/numbers.ts'
 import type { Bar, DrawnHistory } from './diagram/track.ts'
+import { LINEARIZABLE, VERDICT_SIGNS, VerdictBox } from './verdict-parts.tsx'
+import { counted } from '../words.ts'
 
 interface VerdictProps {
   told: DrawnHistory
@@ -27,24 +29,20 @@ export function Verdict({ told, judged, promise, onPoint }: VerdictProps) {
   const parts = byUrgency(judged)
   const excused = verdict === 'illegal' && judged !== null && isExcused(judged, promise)
   return (
-    <div
-      className="verdict"
-      data-verdict={verdict ?? 'open'}
+    <VerdictBox
+      verdict={verdict}
+      heading={verdict === null ? 'Judging …' : LINEARIZABLE[verdict]}
+      reason={judged && sentence(told, judged, promise)}
       data-excused={excused || undefined}
       data-judged={judged?.operations.length ?? 0}
     >
-      <p className="verdict-line">
-        <span className="verdict-sign">{verdict !== null && <Icon name={SIGNS[verdict]} />}</span>
-        <strong role="status">{verdict === null ? 'Judging …' : TITLES[verdict]}</strong>
-        <span className="dim">{judged !== null && sentence(told, judged, promise)}</span>
-      </p>
       {parts.length > 1 && (
-        <ul className="verdict-keys" aria-label="Key by key">
+        <ul className="verdict-keys row plain-list" aria-label="Key by key">
           {parts.slice(0, KEYS).map((part) => (
             <li key={valueText(part.key)} data-verdict={part.verdict}>
-              <Icon name={SIGNS[part.verdict]} size={12} />
+              <Icon name={VERDICT_SIGNS[part.verdict]} size={12} />
               {valueText(part.key)}
-              <span className="visually-hidden">: {TITLES[part.verdict]}</span>
+              <span className="visually-hidden">: {LINEARIZABLE[part.verdict]}</span>
             </li>
           ))}
           {parts.length > KEYS && <li>and {NUMBERS.format(parts.length - KEYS)} more</li>}
@@ -58,21 +56,17 @@ export function Verdict({ told, judged, promise, onPoint }: VerdictProps) {
             </p>
           ) : null,
         )}
-    </div>
+    </VerdictBox>
   )
 }
 
 /** Takes the place of a good verdict while no answer shows a lost write. */
 export const UnseenLoss = () => (
-  <div className="verdict" data-verdict="illegal">
-    <p className="verdict-line">
-      <span className="verdict-sign">
-        <Icon name={SIGNS.illegal} />
-      </span>
-      <strong role="status">A confirmed write is lost</strong>
-      <span className="dim">No answer has shown it, so the history is still linearizable.</span>
-    </p>
-  </div>
+  <VerdictBox
+    verdict="illegal"
+    heading="A confirmed write is lost"
+    reason="No answer has shown it, so the history is still linearizable."
+  />
 )
 
 /** Maximum numbers of keys and counterexamples shown. */
@@ -86,12 +80,10 @@ function byUrgency(judged: Judged | null): readonly Partition[] {
 }
 
 const URGENCY = { illegal: 0, unknown: 1, ok: 2 } as const
-const SIGNS = { ok: 'check', illegal: 'close', unknown: 'question' } as const
-const TITLES: Record<Word, string> = { ok: 'Linearizable', illegal: 'Not linearizable', unknown: 'Undecided' }
 
 function sentence({ bars }: DrawnHistory, judged: Judged, promise: VerdictProps['promise']): string {
   const { found, operations } = judged
-  const count = `${NUMBERS.format(operations.length)} ${operations.length === 1 ? 'operation' : 'operations'}`
+  const count = counted(operations.length, 'operation')
   if (found.verdict === 'ok') return `One order of ${count} explains every answer.`
   if (found.verdict === 'illegal') return `No order of ${count} explains every answer. ${kept(judged, promise)}`
   if (found.ignored !== undefined)
@@ -130,7 +122,7 @@ function Proof({ told, judged: { operations }, part, onPoint }: ProofProps) {
       {bar === undefined ? (
         'One operation'
       ) : (
-        <button type="button" className="verdict-who" title="Show it below" onClick={() => onPoint([bar])}>
+        <button type="button" className="verdict-who text-link" title="Show it below" onClick={() => onPoint([bar])}>
           {bar.client}: {bar.text} · {bar.told}
         </button>
       )}{' '}
@@ -139,11 +131,8 @@ function Proof({ told, judged: { operations }, part, onPoint }: ProofProps) {
   )
 }
 
-function stateAfter(
-  { model, initial }: DrawnHistory,
-  operations: readonly Operation[],
-  order: readonly number[],
-): unknown {
+function stateAfter(told: DrawnHistory, operations: readonly Operation[], order: readonly number[]): unknown {
+  const { model, initial } = told
   if (model === null) return undefined
   const { init, step } = modelNamed(model, initial)
   let state: unknown = init()

@@ -10,14 +10,8 @@ export type HistorySlice =
   { type: 'slice'; lists: Lists } | { type: 'end'; rest: Omit<ForeignHistory, keyof Lists>; timed: boolean }
 
 /** Takes a history apart. */
-export function* slicesOf({
-  operations,
-  failed,
-  lines,
-  ends,
-  times,
-  ...rest
-}: ForeignHistory): Generator<HistorySlice> {
+export function* slicesOf(history: ForeignHistory): Generator<HistorySlice> {
+  const { operations, failed, lines, ends, times, ...rest } = history
   for (let from = 0; from < Math.max(operations.length, failed.length); from += SLICE) {
     const part = <T>(list: readonly T[]): T[] => list.slice(from, from + SLICE)
     yield {
@@ -36,29 +30,21 @@ export function* slicesOf({
 
 /** Puts a history together again, slice by slice. */
 export class HistoryBuilder {
-  readonly #operations: ForeignHistory['operations'] = []
-  readonly #failed: ForeignHistory['failed'] = []
-  readonly #lines: ForeignHistory['lines'] = []
-  readonly #ends: ForeignHistory['ends'] = []
-  readonly #times: NonNullable<ForeignHistory['times']> = []
+  readonly #slices: Lists[] = []
 
   /** Returns the whole history after the last slice, otherwise null. */
   add(slice: HistorySlice): ForeignHistory | null {
-    if (slice.type === 'end')
-      return {
-        ...slice.rest,
-        operations: this.#operations,
-        failed: this.#failed,
-        lines: this.#lines,
-        ends: this.#ends,
-        times: slice.timed ? this.#times : null,
-      }
-    const { operations, failed, lines, ends, times } = slice.lists
-    this.#operations.push(...operations)
-    this.#failed.push(...failed)
-    this.#lines.push(...lines)
-    this.#ends.push(...ends)
-    this.#times.push(...(times ?? []))
-    return null
+    if (slice.type === 'slice') {
+      this.#slices.push(slice.lists)
+      return null
+    }
+    return {
+      ...slice.rest,
+      operations: this.#slices.flatMap(({ operations }) => operations),
+      failed: this.#slices.flatMap(({ failed }) => failed),
+      lines: this.#slices.flatMap(({ lines }) => lines),
+      ends: this.#slices.flatMap(({ ends }) => ends),
+      times: slice.timed ? this.#slices.flatMap(({ times }) => times ?? []) : null,
+    }
   }
 }

@@ -28,45 +28,35 @@ const REST_SHARE = 3
 /** The page's client for the checker. Checks only the latest history, one request at a time. */
 export class JudgeClient {
   #port: JudgePort | null = null
-  readonly #told = new Set<() => void>()
+  readonly #onJudged: (judged: Judged) => void
   #sent: readonly Operation[] = []
   #wanted: Question | null = null
   #asked: { id: number; operations: readonly Operation[]; at: number } | null = null
   /** The last question that was sent. */
   #last: Question | null = null
-  #resting: ReturnType<typeof setTimeout> | null = null
-  #sending: ReturnType<typeof setTimeout> | null = null
-  #judged: Judged | null = null
+  #resting: ReturnType<typeof setTimeout> | undefined
+  #sending: ReturnType<typeof setTimeout> | undefined
   #id = 0
 
-  get judged(): Judged | null {
-    return this.#judged
-  }
-
-  /** Whether an answer about the latest history is still to come. */
-  get busy(): boolean {
-    return this.#wanted !== null || this.#asked !== null
-  }
-
-  subscribe(told: () => void): () => void {
-    this.#told.add(told)
-    return () => this.#told.delete(told)
+  constructor(onJudged: (judged: Judged) => void) {
+    this.#onJudged = onJudged
   }
 
   ask(question: Question): void {
     const latest = this.#wanted ?? this.#last
     if (latest !== null && isSame(latest, question)) return
     this.#wanted = question
-    if (this.#asked === null && this.#resting === null) this.#next()
+    if (this.#asked === null && this.#resting === undefined) this.#next()
   }
 
   /** Terminates the worker. The next request starts a new one. */
   close(): void {
-    if (this.#resting !== null) clearTimeout(this.#resting)
-    if (this.#sending !== null) clearTimeout(this.#sending)
+    clearTimeout(this.#resting)
+    clearTimeout(this.#sending)
     this.#port?.close()
     this.#port = null
-    this.#resting = this.#sending = this.#asked = this.#wanted = this.#last = null
+    this.#resting = undefined
+    this.#asked = this.#wanted = this.#last = null
     this.#sent = []
   }
 
@@ -90,7 +80,7 @@ export class JudgeClient {
     if (this.#asked === null) return
     this.#port?.close()
     this.#port = judgeHere((answer) => this.#hear(answer))
-    if (this.#sending !== null) clearTimeout(this.#sending)
+    clearTimeout(this.#sending)
     this.#wanted ??= this.#last
     this.#sent = []
     this.#asked = null
@@ -102,20 +92,19 @@ export class JudgeClient {
     const next = from + SLICE
     const more = next < operations.length
     port.send({ id: this.#id, model, initial, from, operations: operations.slice(from, next), more })
-    this.#sending = more ? setTimeout(() => this.#send(port, { model, initial, operations }, next), 0) : null
+    if (more) this.#sending = setTimeout(() => this.#send(port, { model, initial, operations }, next), 0)
   }
 
   #hear({ id, found, ladder }: FromJudge): void {
     if (this.#asked?.id !== id) return
     const { operations, at } = this.#asked
-    this.#judged = { found, ladder, operations }
     this.#asked = null
     const rest = Math.max(REST_MS, REST_SHARE * (performance.now() - at))
     this.#resting = setTimeout(() => {
-      this.#resting = null
+      this.#resting = undefined
       this.#next()
     }, rest)
-    for (const tell of this.#told) tell()
+    this.#onJudged({ found, ladder, operations })
   }
 }
 
@@ -138,19 +127,17 @@ function openJudge(hear: (answer: FromJudge) => void, failed: () => void): Judge
 
 function judgeHere(hear: (answer: FromJudge) => void): JudgePort {
   const judge = new Judge(hear)
-  let timer: ReturnType<typeof setTimeout> | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
   const go = (): void => {
     for (let i = 0; i < 4 && judge.busy; i++) judge.work()
-    timer = judge.busy ? setTimeout(go, 0) : null
+    timer = judge.busy ? setTimeout(go, 0) : undefined
   }
   return {
     send: (message) => {
       judge.receive(message)
       timer ??= setTimeout(go, 0)
     },
-    close: () => {
-      if (timer !== null) clearTimeout(timer)
-    },
+    close: () => clearTimeout(timer),
   }
 }
 

@@ -3,14 +3,14 @@ import { useStore } from '../../core/store.ts'
 import { HuntFindings } from './HuntFindings.tsx'
 import { HuntProgress } from './HuntProgress.tsx'
 import { HuntStart } from './HuntStart.tsx'
-import { useHunt } from './hunt-state.ts'
+import { isOver, useHunt } from './hunt-state.ts'
 import './hunt.css'
 
 /** Shows a hunt's options, progress and findings. The hunt continues when the dialog is closed. */
 export function HuntDialog() {
   const hunt = useHunt((s) => s.hunt)
   const lab = useStore((s) => s.lab?.engine ?? null)
-  const busy = hunt !== null && (hunt.state === 'running' || hunt.state === 'paused')
+  const busy = hunt !== null && !isOver(hunt)
   return (
     <Modal title="Hunt" className="hunt">
       <p className="dim">

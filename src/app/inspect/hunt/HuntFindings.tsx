@@ -1,9 +1,11 @@
 import { actions } from '../../core/actions.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
 import type { Kept } from '../../../hunt/task.ts'
-import { type Broke, brokenIn, type Hunt } from './hunt-state.ts'
+import { type Broke, brokenIn, type Hunt, isOver } from './hunt-state.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { willOpen } from '../../core/open/pending.ts'
+import { counted } from '../words.ts'
+import { panels } from '../../core/panels.ts'
 
 /** Lists each violated property with its smallest scenario. */
 export function HuntFindings({ hunt }: { hunt: Hunt }) {
@@ -11,12 +13,12 @@ export function HuntFindings({ hunt }: { hunt: Hunt }) {
   return (
     <section className="hunt-findings" aria-label="What broke">
       {hunt.problem !== null && (
-        <p role="alert" className="hunt-problem">
+        <p role="alert" className="problem">
           The hunt stopped: {hunt.problem}.
         </p>
       )}
       {broken.length === 0 ? <p className="dim">{nothing(hunt)}</p> : <h3>{heading(hunt)}</h3>}
-      <ul>
+      <ul className="stack plain-list">
         {broken.map((each) => (
           <Finding key={each.monitor} broke={each} hunt={hunt} />
         ))}
@@ -32,8 +34,7 @@ function Finding({ broke: { monitor, seeds, first, kept }, hunt }: { broke: Brok
   const open = async () => {
     if (kept === null || (await openScenario(kept.scenario)) !== null) return
     actions.openDialog(null)
-    actions.setPanel('checks')
-    actions.showDetails(true)
+    panels.inspect('checks')
   }
   return (
     <li data-monitor={monitor}>
@@ -49,7 +50,7 @@ function Finding({ broke: { monitor, seeds, first, kept }, hunt }: { broke: Brok
           Seed {kept.seed}: {shrunkText(kept.commands, 'command')}, {shrunkText(kept.servers, 'server')}.
         </p>
       )}
-      {kept?.confirmed === false && <p className="hunt-problem">Run by itself, the scenario does not show it.</p>}
+      {kept?.confirmed === false && <p className="problem">Run by itself, the scenario does not show it.</p>}
       <Tool disabled={kept === null ? 'its commands are being shrunk first' : null} onClick={() => willOpen(open())}>
         Open on the stage
       </Tool>
@@ -59,20 +60,16 @@ function Finding({ broke: { monitor, seeds, first, kept }, hunt }: { broke: Brok
 
 /** `4 commands of 12`; `5 servers` where shrinking took none away. */
 const shrunkText = ({ before, after }: Kept['commands'], what: string): string =>
-  before === after ? count(after, what) : `${count(after, what)} of ${before}`
-
-const isOver = ({ state }: Hunt): boolean => state !== 'running' && state !== 'paused'
+  before === after ? counted(after, what) : `${counted(after, what)} of ${before}`
 
 const heading = ({ found, runs, huntTarget }: Hunt): string =>
-  `${found.length.toLocaleString('en')} of ${count(runs, 'run')} broke something${under(huntTarget)}`
+  `${found.length.toLocaleString('en')} of ${counted(runs, 'run')} broke something${under(huntTarget)}`
 
 function nothing(hunt: Hunt): string {
   const { runs, events, huntTarget } = hunt
   if (!isOver(hunt)) return `Nothing broke so far${under(huntTarget)}.`
-  return `Nothing broke in ${count(runs, 'run')} of ${count(events, 'event')}${under(huntTarget)}.`
+  return `Nothing broke in ${counted(runs, 'run')} of ${counted(events, 'event')}${under(huntTarget)}.`
 }
 
 const under = ({ lab, mistake, faults }: Hunt['huntTarget']): string =>
   ` (${[lab, mistake, faults].filter((word) => word !== null).join(', ')})`
-
-const count = (n: number, what: string): string => `${n.toLocaleString('en')} ${what}${n === 1 ? '' : 's'}`

@@ -1,20 +1,17 @@
 import { cancelHunt, huntRate, pauseHunt, resumeHunt } from './hunt-controller.ts'
 import type { Hunt } from './hunt-state.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 /** Shows progress, speed and estimated time left. */
 export function HuntProgress({ hunt }: { hunt: Hunt }) {
   const { runs, count, state } = hunt
   const paused = state === 'paused'
   return (
-    <div className="hunt-progress">
+    <div className="hunt-progress row">
       <progress max={count} value={runs} aria-label="Seeds that have run" />
       <p role="status">{paused ? `Paused. ${countText(hunt)}.` : `${countText(hunt)}${paceText(hunt)}`}</p>
-      <button type="button" className="button" onClick={paused ? resumeHunt : pauseHunt}>
-        {paused ? 'Go on' : 'Pause'}
-      </button>
-      <button type="button" className="button" onClick={cancelHunt}>
-        Cancel
-      </button>
+      <Button onClick={paused ? resumeHunt : pauseHunt}>{paused ? 'Go on' : 'Pause'}</Button>
+      <Button onClick={cancelHunt}>Cancel</Button>
     </div>
   )
 }

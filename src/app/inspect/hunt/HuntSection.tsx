@@ -1,6 +1,7 @@
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { useHunt } from './hunt-state.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 /** Opens the hunt from the Checks tab, and shows its progress while the dialog is closed. */
 export function HuntSection() {
@@ -8,16 +9,14 @@ export function HuntSection() {
   const hunt = useHunt((s) => (s.hunt?.huntTarget.lab === lab ? s.hunt : null))
   const found = hunt === null ? 0 : new Set(hunt.found.map(({ monitor }) => monitor)).size
   return (
-    <section className="checks checks-hunt" aria-labelledby="hunt-title">
+    <section className="checks checks-hunt section" aria-labelledby="hunt-title">
       <h3 id="hunt-title">Many runs at once</h3>
       <p className="dim">
         {hunt === null
           ? 'Random faults, seed by seed, until a property breaks; then the fewest commands that break it.'
           : `${STATES[hunt.state]}: ${hunt.runs.toLocaleString('en')} of ${hunt.count.toLocaleString('en')} seeds, ${broke(found)}.`}
       </p>
-      <button type="button" className="button" onClick={() => actions.openDialog('hunt')}>
-        Hunt …
-      </button>
+      <Button onClick={() => actions.openDialog('hunt')}>Hunt …</Button>
     </section>
   )
 }

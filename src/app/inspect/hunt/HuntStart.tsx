@@ -1,10 +1,13 @@
-import { type ReactNode, useState } from 'react'
+import { useState } from 'react'
 import { PROFILES } from '../../../hunt/profile.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import { useStore } from '../../core/store.ts'
 import { startHunt } from './hunt-controller.ts'
+import { PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 
-const COUNTS = [100, 1_000, 10_000]
+const COUNTS = [100, 1_000, 10_000].map((value) => ({ value, label: `1 to ${value.toLocaleString('en')}` }))
 
 /** The form that starts a hunt. */
 export function HuntStart({ lab }: { lab: AnyLab }) {
@@ -12,46 +15,30 @@ export function HuntStart({ lab }: { lab: AnyLab }) {
   const [faults, setFaults] = useState('')
   const [count, setCount] = useState(1_000)
   const breaks = lab.mistakes.find(({ name }) => name === mistake)?.breaks
+  const mistakes = [
+    { value: '', label: `none: ${lab.about.title} as it is` },
+    ...lab.mistakes.map(({ name, label }) => ({ value: name, label })),
+  ]
   const start = () => {
     const config = programOnShow(lab)
     startHunt({ lab: lab.id, mistake: mistake || null, faults: faults || null, ...(config && { config }) }, count)
   }
   return (
-    <form
-      className="hunt-start"
-      onSubmit={(event) => {
-        event.preventDefault()
-        start()
-      }}
-    >
-      <Choice label="A mistake on purpose" value={mistake} onChange={setMistake} says={breaks}>
-        <option value="">none: {lab.about.title} as it is</option>
-        {lab.mistakes.map(({ name, label }) => (
-          <option key={name} value={name}>
-            {label}
-          </option>
-        ))}
-      </Choice>
-      <Choice label="Faults" value={faults} onChange={setFaults}>
-        <option value="">{mistake === '' ? PROFILES['swarm']?.says : 'those that suit the mistake'}</option>
-        {Object.entries(PROFILES).map(([name, { says }]) =>
-          name === 'swarm' && mistake === '' ? null : (
-            <option key={name} value={name}>
-              {says}
-            </option>
-          ),
-        )}
-      </Choice>
-      <Choice label="Seeds" value={String(count)} onChange={(value) => setCount(Number(value))}>
-        {COUNTS.map((each) => (
-          <option key={each} value={each}>
-            1 to {each.toLocaleString('en')}
-          </option>
-        ))}
-      </Choice>
-      <button type="submit" className="button primary">
-        Hunt
-      </button>
+    <form className="hunt-start stack" onSubmit={onSubmit(start)}>
+      <label className="hunt-choice">
+        <span>A mistake on purpose</span>
+        <Select options={mistakes} value={mistake} onChange={setMistake} />
+        {breaks !== undefined && <small className="dim">{breaks}</small>}
+      </label>
+      <label className="hunt-choice">
+        <span>Faults</span>
+        <Select options={faultOptions(mistake !== '')} value={faults} onChange={setFaults} />
+      </label>
+      <label className="hunt-choice">
+        <span>Seeds</span>
+        <Select options={COUNTS} value={count} onChange={setCount} />
+      </label>
+      <PrimaryButton type="submit">Hunt</PrimaryButton>
     </form>
   )
 }
@@ -63,22 +50,9 @@ function programOnShow(lab: AnyLab): Record<string, unknown> | null {
   return { exercise, code }
 }
 
-interface ChoiceProps {
-  label: string
-  value: string
-  onChange(value: string): void
-  says?: string | undefined
-  children: ReactNode
-}
-
-function Choice({ label, value, onChange, says, children }: ChoiceProps) {
-  return (
-    <label className="hunt-choice">
-      <span>{label}</span>
-      <select className="select" value={value} onChange={(event) => onChange(event.target.value)}>
-        {children}
-      </select>
-      {says !== undefined && <small className="dim">{says}</small>}
-    </label>
-  )
+/** Without a mistake, the profile `swarm` is the default. */
+function faultOptions(hasMistake: boolean) {
+  const all = Object.entries(PROFILES).map(([value, { says }]) => ({ value, label: says }))
+  if (hasMistake) return [{ value: '', label: 'those that suit the mistake' }, ...all]
+  return [{ value: '', label: PROFILES['swarm']?.says ?? '' }, ...all.filter(({ value }) => value !== 'swarm')]
 }

@@ -1,3 +1,4 @@
+import { groups } from 'd3'
 import { create } from 'zustand'
 import type { Found, Kept, HuntTargetNames } from '../../../hunt/task.ts'
 
@@ -30,15 +31,12 @@ export interface Broke {
   kept: Kept | null
 }
 
-export function brokenIn({ found, kept }: Pick<Hunt, 'found' | 'kept'>): Broke[] {
-  const monitors = [...new Set(found.map(({ monitor }) => monitor))]
-  return monitors.map((monitor) => {
-    const all = found.filter((each) => each.monitor === monitor)
-    return {
-      monitor,
-      seeds: all.length,
-      first: all[0] as Found,
-      kept: kept.find((each) => each.monitor === monitor) ?? null,
-    }
-  })
-}
+export const brokenIn = ({ found, kept }: Pick<Hunt, 'found' | 'kept'>): Broke[] =>
+  groups(found, ({ monitor }) => monitor).map(([monitor, all]) => ({
+    monitor,
+    seeds: all.length,
+    first: all[0] as Found,
+    kept: kept.find((each) => each.monitor === monitor) ?? null,
+  }))
+
+export const isOver = ({ state }: Hunt): boolean => state !== 'running' && state !== 'paused'

@@ -4,6 +4,10 @@ import type { Bounds } from '../../../features/run/search-model.ts'
 import { MAX_BOUND, MAX_SERVERS } from '../../../search/start.ts'
 import { Stepper } from '../../../ui/controls/Stepper.tsx'
 import { chooseStart, resize, searchAgain, type Start, useSearch } from './search-controller.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
+import { TextField } from '../../../ui/controls/TextField.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 
 const BOUNDS: Readonly<Record<keyof Bounds, string>> = {
   crashes: 'Crashes',
@@ -54,11 +58,9 @@ export function SearchForm() {
 
 function StagesNote() {
   return (
-    <div className="search-note">
+    <div className="search-note stack">
       <p>Each stage sets up one situation and tries its faults in every place. Open a stage to see what it covers.</p>
-      <button type="button" className="button" onClick={() => void chooseStart('small')}>
-        Choose your own bounds
-      </button>
+      <Button onClick={() => void chooseStart('small')}>Choose your own bounds</Button>
       <p>To check a rule of your own, add it to your program and run the tests:</p>
       <pre>{'invariant((states) =>\n  Object.values(states)\n    .every((s) => …))'}</pre>
     </div>
@@ -89,17 +91,12 @@ function StartChoice() {
   return (
     <div>
       <label htmlFor={id}>Start from</label>
-      <select
-        id={id}
-        className="select"
-        value={start}
-        onChange={({ target }) => void chooseStart(target.value as Start)}
-      >
+      <Select<Start> id={id} value={start} onChange={(next) => void chooseStart(next)}>
         <option value="here">The moment on the stage</option>
         {options(false)}
         {start === 'goal' && <option value="goal">The goal that was reached</option>}
         {options(true).length > 0 && <optgroup label="A small cluster with a mistake">{options(true)}</optgroup>}
-      </select>
+      </Select>
     </div>
   )
 }
@@ -107,46 +104,32 @@ function StartChoice() {
 function GoalField({ goal }: { goal: string }) {
   const goals = useSearch((s) => s.goals)
   const [text, setText] = useState(goal)
-  const id = useId()
   const seek = (wanted: string) => {
     setText(wanted)
     searchAgain({ goal: wanted.trim() || null, stuck: false })
   }
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        seek(text)
-      }}
-    >
-      <label htmlFor={id}>Look for a goal instead</label>
+    <form onSubmit={onSubmit(() => seek(text))}>
       <div className="search-goal">
-        <input
-          id={id}
-          className="input"
+        <TextField
+          label="Look for a goal instead"
           placeholder="a condition"
           maxLength={1000}
-          autoComplete="off"
-          autoCapitalize="none"
-          spellCheck={false}
           value={text}
-          onChange={({ target }) => setText(target.value)}
+          onChange={setText}
         />
-        <button type="submit" className="button">
-          Search
-        </button>
+        <Button type="submit">Search</Button>
       </div>
-      <div className="search-goals">
+      <div className="search-goals row">
         {goals.slice(0, 3).map((example) => (
-          <button
+          <Button
             key={example}
-            type="button"
-            className="button small"
+            className="small"
             aria-pressed={example === goal}
             onClick={() => seek(example === goal ? '' : example)}
           >
             {example}
-          </button>
+          </Button>
         ))}
       </div>
     </form>

@@ -1,11 +1,10 @@
 import { useState } from 'react'
-import { CloseButton, ToolDialog } from '../../frame/tools/ToolPage.tsx'
+import { ToolBar, ToolDialog } from '../../frame/tools/ToolPage.tsx'
 import { useSearch } from './search-controller.ts'
 import { SearchForm } from './SearchForm.tsx'
 import { SearchPicture } from './SearchPicture.tsx'
 import { ChosenState, SearchVerdict } from './SearchVerdict.tsx'
 import { StageList } from './StageList.tsx'
-import { Logo } from '../../frame/controls/Logo.tsx'
 import './search.css'
 
 /** The search in place of the whole page: its picture, its verdict and its bounds. */
@@ -17,13 +16,9 @@ export function SearchPage() {
   const choose = (state: number | null) => setChoice({ job, state })
   return (
     <ToolDialog name="Try every order">
-      <div className="top-bar">
-        <h1 className="brand" aria-label="Netsplit">
-          <Logo />
-        </h1>
+      <ToolBar>
         <span className="search-lab">{origin?.lab.about.title} · Try every order</span>
-        <CloseButton />
-      </div>
+      </ToolBar>
       <div className="search" data-staged={job?.stages && ''} data-refused={news?.type === 'refused' || undefined}>
         <div className="tool-question">
           <h2>

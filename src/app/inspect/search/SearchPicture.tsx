@@ -8,7 +8,7 @@ import { DepthAxis } from './DepthAxis.tsx'
 import { cloudOf, planeOf } from './layout.ts'
 import { cloudBreadth, StateCloud } from './StateCloud.tsx'
 import { graphGap, isFault, StateGraph } from './StateGraph.tsx'
-import { counted } from './words.ts'
+import { counted } from '../words.ts'
 import './picture.css'
 
 interface Props {

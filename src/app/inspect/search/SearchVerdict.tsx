@@ -5,9 +5,10 @@ import { showsLittle, verdictText } from '../../../search/words.ts'
 import { Icon, type IconName } from '../../../ui/icons.tsx'
 import { spelled } from '../../core/names.ts'
 import { pathTo } from './layout.ts'
-import { openPath, openPathTo } from './open-path.ts'
+import { openPath, type OpenPath, openPathTo } from './open-path.ts'
 import { cancelSearch, chooseStart, nearestStart, searchOn, useSearch } from './search-controller.ts'
-import { asSentence, counted } from './words.ts'
+import { asSentence, counted } from '../words.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 
 type Tone = 'plain' | 'bad' | 'good' | 'open'
 const SIGNS: Record<Tone, IconName> = { plain: 'orders', bad: 'close', good: 'check', open: 'question' }
@@ -37,9 +38,7 @@ export function SearchVerdict() {
     return (
       <Verdict {...said} button={said.button ?? (toSmall && { ...toSmall, isQuiet: true })}>
         {verdict.type === 'reached' && (
-          <button type="button" className="link-button" onClick={() => searchOn(job, verdict.trace)}>
-            Search on from there
-          </button>
+          <LinkButton onClick={() => searchOn(job, verdict.trace)}>Search on from there</LinkButton>
         )}
       </Verdict>
     )
@@ -65,20 +64,15 @@ function resultOf(job: SearchJob, result: SearchResult): Said {
   const tone: Tone = verdict.type === 'safe' && showsLittle(result) ? 'open' : TONES[verdict.type]
   const said = { tone, headline, more, details: details.map((text) => spelled(text)) }
   if (!('trace' in verdict)) return said
-  const path =
-    verdict.type === 'broken'
-      ? ({
-          name: 'Counterexample',
-          ending: {
-            tone: 'bad',
-            text: `A rule is broken: ${spelled(verdict.text).replace(/\.$/, '')} (${verdict.monitor}).`,
-          },
-        } as const)
-      : ({ name: 'Path to the goal', ending: { tone: 'good', text: `The goal holds: ${job.request.goal}.` } } as const)
-  return {
-    ...said,
-    button: { label: 'Watch it step by step', press: () => openPath(job, { ...path, trace: verdict.trace }) },
-  }
+  const path = { ...pathOf(job, verdict), trace: verdict.trace }
+  return { ...said, button: { label: 'Watch it step by step', press: () => openPath(job, path) } }
+}
+
+function pathOf({ request }: SearchJob, verdict: SearchResult['verdict']): Pick<OpenPath, 'name' | 'ending'> {
+  if (verdict.type !== 'broken')
+    return { name: 'Path to the goal', ending: { tone: 'good', text: `The goal holds: ${request.goal}.` } }
+  const text = `A rule is broken: ${spelled(verdict.text).replace(/\.$/, '')} (${verdict.monitor}).`
+  return { name: 'Counterexample', ending: { tone: 'bad', text } }
 }
 
 /** The state that the user chose in the graph. */
@@ -96,22 +90,13 @@ export function ChosenState(props: { job: SearchJob; graph: SearchGraph; chosen:
       details={[path.map(({ label }, i) => `${i + 1}.\u00A0${spelled(label)}`).join('\u2003')]}
       button={chosen === 0 ? undefined : { label: 'Watch it step by step', press: () => openPathTo(job, chosen) }}
     >
-      <button type="button" className="link-button" onClick={onBack}>
-        Back to the verdict
-      </button>
+      <LinkButton onClick={onBack}>Back to the verdict</LinkButton>
     </Verdict>
   )
 }
 
-function Verdict({
-  tone,
-  headline,
-  details,
-  more,
-  button,
-  isBusy,
-  children,
-}: Said & { isBusy?: boolean; children?: ReactNode }) {
+function Verdict(props: Said & { isBusy?: boolean; children?: ReactNode }) {
+  const { tone, headline, details, more, button, isBusy, children } = props
   return (
     <section className="search-verdict" aria-label="Verdict" data-tone={tone}>
       <span className="search-sign">

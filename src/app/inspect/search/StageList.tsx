@@ -1,7 +1,7 @@
 import type { StageReport } from '../../../search/types.ts'
 import { OUTCOMES, stageText } from '../../../search/words.ts'
 import { Icon } from '../../../ui/icons.tsx'
-import { counted } from './words.ts'
+import { counted } from '../words.ts'
 
 const SIGNS = { waiting: null, running: 'orders', safe: 'check', broken: 'close', unfinished: 'question' } as const
 
@@ -9,7 +9,7 @@ const SIGNS = { waiting: null, running: 'orders', safe: 'check', broken: 'close'
 export function StageList({ stages }: { stages: readonly StageReport[] }) {
   const most = Math.max(1, ...stages.map(({ states }) => states))
   return (
-    <ol className="search-stages" aria-label="Stages">
+    <ol className="search-stages plain-list" aria-label="Stages">
       {stages.map((stage) => {
         const { name, outcome, states, why } = stage
         const sign = SIGNS[outcome]

@@ -3,7 +3,7 @@ import { type CSSProperties, type KeyboardEvent, type MouseEvent, useMemo, useSt
 import type { MoveKind, SearchGraph } from '../../../search/types.ts'
 import { pathTo, placesOf, type Plane, type Point } from './layout.ts'
 import { PathBeads } from './PathBeads.tsx'
-import { counted } from './words.ts'
+import { counted } from '../words.ts'
 
 interface Props {
   graph: SearchGraph

@@ -1,7 +1,8 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { type RefObject, useState } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import { AlgorithmText } from './AlgorithmText.tsx'
 import { useAlgorithm } from './use-algorithm.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import './algorithm-sheet.css'
 
 interface SheetProps {
@@ -31,16 +32,8 @@ export function AlgorithmSheet({ chosen, panel }: SheetProps) {
 function usePrinting(panel: SheetProps['panel']): boolean {
   const [isPrinting, setPrinting] = useState(false)
   // The browser lays out the sheets as soon as `beforeprint` returns.
-  useEffect(() => {
-    const start = () => flushSync(() => setPrinting(isInFront(panel.current)))
-    const end = () => setPrinting(false)
-    addEventListener('beforeprint', start)
-    addEventListener('afterprint', end)
-    return () => {
-      removeEventListener('beforeprint', start)
-      removeEventListener('afterprint', end)
-    }
-  }, [panel])
+  useWindowEvent('beforeprint', () => flushSync(() => setPrinting(isInFront(panel.current))))
+  useWindowEvent('afterprint', () => setPrinting(false))
   return isPrinting
 }
 

@@ -6,6 +6,8 @@ import { useStore } from '../../core/store.ts'
 import { ChapterLink } from '../../frame/catalogue/ChapterLink.tsx'
 import { AlgorithmText } from './AlgorithmText.tsx'
 import { useAlgorithm } from './use-algorithm.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
 import './algorithm-slides.css'
 
 interface AlgorithmProps {
@@ -52,21 +54,17 @@ interface TitleProps extends Pick<AlgorithmProps, 'onAlgorithm'> {
 }
 
 function Title({ algorithm, inUse, onAlgorithm, isOnSlides }: TitleProps) {
+  const options = inUse.map(({ id, title }) => ({ value: id, label: title }))
   return (
     <div className="algorithm-head">
       {inUse.length > 1 ? (
-        <select
-          className="input algorithm-title"
-          aria-label="Algorithm"
+        <Select
+          className="algorithm-title"
+          label="Algorithm"
+          options={options}
           value={algorithm.id}
-          onChange={({ target }) => onAlgorithm(target.value)}
-        >
-          {inUse.map(({ id, title }) => (
-            <option key={id} value={id}>
-              {title}
-            </option>
-          ))}
-        </select>
+          onChange={onAlgorithm}
+        />
       ) : (
         <p className="algorithm-title">{algorithm.title}</p>
       )}
@@ -83,12 +81,8 @@ function Jump({ label, to }: { label: string; to: string }) {
   // `scrollIntoView` would also scroll the page.
   const scroll = (panel: Element | null) => panel?.scrollTo(0, panel.querySelector<HTMLElement>(to)?.offsetTop ?? 0)
   return (
-    <button
-      type="button"
-      className="button quiet"
-      onClick={(event) => scroll(event.currentTarget.closest('.tab-panel'))}
-    >
+    <QuietButton onClick={(event) => scroll(event.currentTarget.closest('.tab-panel'))}>
       {label} <Icon name="chevronDown" />
-    </button>
+    </QuietButton>
   )
 }

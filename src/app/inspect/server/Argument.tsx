@@ -53,7 +53,7 @@ export function Breaches({ breaches, steps }: { breaches: readonly Breach[]; ste
       .map(([, tag]) => tag)
   return (
     <SlidePart title="What breaks it" className="algorithm-breaks">
-      <ol className="breaches">
+      <ol className="breaches plain-list">
         {breaches.map((breach) => (
           <BreachLine key={breach.scenario ?? breach.text} {...breach} tags={tagsFor(breach)} />
         ))}
@@ -71,7 +71,7 @@ function BreachLine({ text, scenario, mistake: name, tags }: Breach & { tags: re
       {scenario === undefined ? (
         <span>{text}</span>
       ) : (
-        <button type="button" title="Watch this scenario" onClick={() => openBuiltIn(id)}>
+        <button type="button" className="text-link" title="Watch this scenario" onClick={() => openBuiltIn(id)}>
           {text}
         </button>
       )}

@@ -16,6 +16,7 @@ import { DecisionView } from './DecisionView.tsx'
 import { goToDecision, goToRule, stepServer } from '../../frame/stage/go-to-decision.ts'
 import { useReopening } from './use-reopening.ts'
 import { Variables } from './Variables.tsx'
+import { Button, IconButton } from '../../../ui/controls/buttons.tsx'
 
 /** A server that the reader has opened, with the controls to step through its decisions. */
 export function Explorer({ opened }: { opened: OpenedServer }) {
@@ -131,26 +132,16 @@ function Header({ server, isReading, onStep }: HeaderProps) {
       </h2>
       {onStep && (
         <>
-          <button
-            type="button"
-            className="icon-button"
-            aria-label="Previous decision"
-            title="Previous decision"
-            onClick={() => onStep(-1)}
-          >
-            <Icon name="chevronLeft" />
-          </button>
-          <button type="button" className="button" aria-label="Next decision" onClick={() => onStep(1)}>
+          <IconButton icon="chevronLeft" label="Previous decision" onClick={() => onStep(-1)} />
+          <Button aria-label="Next decision" onClick={() => onStep(1)}>
             <span>
               Next<span className="open-server-long"> decision</span>
             </span>
             <Icon name="chevronRight" />
-          </button>
+          </Button>
         </>
       )}
-      <button type="button" className="icon-button" aria-label="Close the rules" title="Close" onClick={close}>
-        <Icon name="close" />
-      </button>
+      <IconButton icon="close" label="Close the rules" title="Close" onClick={close} />
     </div>
   )
 }
@@ -158,11 +149,12 @@ function Header({ server, isReading, onStep }: HeaderProps) {
 function Earlier({ decisions, onChoose }: { decisions: readonly Decision[]; onChoose(decision: Decision): void }) {
   if (decisions.length === 0) return <p className="dim">No recent decision changed a variable or refused anything.</p>
   return (
-    <ol className="earlier-decisions">
+    <ol className="earlier-decisions plain-list">
       {decisions.map((decision) => (
         <li key={decision.steps}>
           <button
             type="button"
+            className="row-button"
             data-refused={decidingTest(decision)?.refused || undefined}
             onClick={() => onChoose(decision)}
           >

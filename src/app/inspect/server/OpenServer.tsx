@@ -1,5 +1,5 @@
-import { who } from '../../../base/names.ts'
 import { useRef } from 'react'
+import { who } from '../../../base/names.ts'
 import type { OpenedServer } from '../../../features/rules/opened-server.ts'
 import { actions } from '../../core/actions.ts'
 import { useScale } from '../../frame/controls/use-shown.ts'
@@ -7,10 +7,11 @@ import { useStore } from '../../core/store.ts'
 import { chosenServer, ownChoice } from '../../core/chosen-server.ts'
 import { DecisionView } from './DecisionView.tsx'
 import { Explorer } from './Explorer.tsx'
-import { relevantVariables } from './relevant-variables.ts'
 import { useFit } from './use-fit.ts'
 import { Variables } from './Variables.tsx'
 import { explainedMove } from '../../core/time/next-stop.ts'
+import type { Decision } from '../../../features/rules/decision.ts'
+import type { Variable } from '../../../features/rules/rulebook.ts'
 import './open-server.css'
 
 /** The inside of a server: its variables, and the rule that fired. */
@@ -57,4 +58,16 @@ function Exhibit({ opened }: { opened: OpenedServer }) {
       <DecisionView opened={opened} decision={decision} />
     </div>
   )
+}
+
+/** The variables that a beat shows. With a decided rule, these are only the ones that the tested lines of its procedure name. */
+function relevantVariables(
+  { variables, procedures, choice }: OpenedServer,
+  decision: Decision | null,
+): readonly Variable[] {
+  const shown = procedures.find(({ rules }) => rules.some(({ id }) => id === choice.rule))
+  if (decision === null || shown === undefined) return variables
+  const tested = shown.rules.filter(({ id }) => decision.tests.some(({ rule }) => rule === id))
+  const words = new Set(tested.flatMap(({ code }) => code.match(/\w+/g) ?? []))
+  return variables.filter(({ name }) => words.has(name.replace(/\W.*/, '')))
 }

@@ -24,7 +24,7 @@ export function Procedure({ title, source, rules, ...marks }: ListedProcedure & 
       <h3>
         {title} <span className="procedure-source">{source}</span>
       </h3>
-      <ol>
+      <ol className="plain-list">
         {rules.map((rule) => (
           <Line key={rule.id} {...rule} {...marks} />
         ))}

@@ -7,7 +7,7 @@ export function Proof({ steps }: { steps: readonly ProofStep[] }) {
   return (
     <section className="algorithm-part algorithm-proof">
       <h3>Why that holds: the proof</h3>
-      <ol>
+      <ol className="plain-list">
         {steps.map((step, index) => (
           <Step key={step.claim} {...step} number={index + 1} tags={tags} />
         ))}

@@ -9,18 +9,17 @@ import { actions } from '../../core/actions.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { Icon } from '../../../ui/icons.tsx'
-import { NUMBERS } from '../../../ui/numbers.ts'
 import { Switch } from '../../../ui/controls/Switch.tsx'
 import { HuntSection } from '../hunt/HuntSection.tsx'
 import { SearchSection } from '../search/SearchSection.tsx'
 import { OutcomeSection } from './OutcomeSection.tsx'
 import { useThrottled } from '../../frame/controls/use-throttled.ts'
-import '../../frame/controls/settings.css'
-import '../../frame/controls/settings-checks.css'
+import { counted } from '../words.ts'
+import '../../frame/settings/settings.css'
+import '../../frame/settings/settings-checks.css'
 
 /** The event counts change quickly, so update them only twice a second. */
 const COUNT_MS = 500
-const NO_ONE: readonly ProcessId[] = []
 const NOBODY: Frame['watched'] = []
 
 /** The run's outcome, then the monitored properties, violated ones first, and the scenario's expectations. */
@@ -36,7 +35,8 @@ export function ChecksPanel() {
     violations.some(({ monitor }) => monitor === name) ||
     watched.some(({ monitor, upshot }) => monitor === name && upshot?.held === false)
   const list = (shown: readonly Monitor<LabTypes>[]) => (
-    <ul>
+    <ul className="plain-list">
+      {' '}
       {shown.map((monitor) => (
         <Watched
           key={monitor.name}
@@ -51,15 +51,15 @@ export function ChecksPanel() {
     <>
       <OutcomeSection />
       {monitors.some(isBroken) && (
-        <section className="checks" aria-labelledby="broken-title">
+        <section className="checks section" aria-labelledby="broken-title">
           <h3 id="broken-title">Broken</h3>
           {list(monitors.filter(isBroken))}
         </section>
       )}
       {expectations.length > 0 && (
-        <section className="checks" aria-labelledby="expectations-title">
+        <section className="checks section" aria-labelledby="expectations-title">
           <h3 id="expectations-title">This scenario expects</h3>
-          <ul>
+          <ul className="plain-list">
             {expectations.map((expectation) => (
               <Expected key={expectation.text} expectation={expectation} />
             ))}
@@ -67,7 +67,7 @@ export function ChecksPanel() {
         </section>
       )}
       <StopSwitch />
-      <section className="checks" aria-labelledby="monitors-title">
+      <section className="checks section" aria-labelledby="monitors-title">
         <h3 id="monitors-title">Watched at every event</h3>
         {list(monitors.filter((monitor) => !isBroken(monitor)))}
         {monitors.length === 0 && <p className="dim">This lab watches no property.</p>}
@@ -94,11 +94,11 @@ function Watched({ monitor, watched, violations }: WatchedProps) {
           <strong>{nameIds(detail)}</strong>
         </p>
       )}
-      <p className="check-source">{monitor.source}</p>
+      <p className="small-print">{monitor.source}</p>
       {violations.slice(0, 5).map((violation) => (
         <Moment key={violation.seq} at={violation.at} text={violation.text} about={violation.nodes} />
       ))}
-      {violations.length > 5 && <p className="check-source">and {violations.length - 5} more</p>}
+      {violations.length > 5 && <p className="small-print">and {violations.length - 5} more</p>}
     </Check>
   )
 }
@@ -122,7 +122,7 @@ function statusOf(watched: WatchedProps['watched']): Status {
   if (unpromised) return { ok: null, state: `not promised · ${unpromised}` }
   return upshot
     ? { ok: true, state: 'holds', detail: `${upshot.text}.` }
-    : { ok: true, state: `holds · ${count(events)}` }
+    : { ok: true, state: `holds · ${counted(events, 'event')} watched` }
 }
 
 function Expected({ expectation: { text, ok, at, missedAt } }: { expectation: ExpectationResult }) {
@@ -146,7 +146,7 @@ interface CheckProps {
 function Check({ ok, name, state, isAllowed, children }: CheckProps) {
   return (
     <li className="check" data-state={ok === null ? 'open' : ok ? 'ok' : isAllowed ? 'allowed' : 'bad'}>
-      <span className="check-sign" aria-hidden="true">
+      <span className="check-sign round-sign" aria-hidden="true">
         {isAllowed ? '⚠' : ok !== null && <Icon name={ok ? 'check' : 'close'} />}
       </span>
       <div>
@@ -158,10 +158,15 @@ function Check({ ok, name, state, isAllowed, children }: CheckProps) {
   )
 }
 
-function Moment({ at, text, about = NO_ONE }: { at: Micros; text: string; about?: readonly ProcessId[] }) {
-  const unnamed = whoAll(about.filter((id) => !text.includes(id) && !text.includes(who(id))))
+function Moment({ at, text, about }: { at: Micros; text: string; about?: readonly ProcessId[] }) {
+  const unnamed = whoAll(about?.filter((id) => !text.includes(id) && !text.includes(who(id))) ?? [])
   return (
-    <button type="button" className="check-moment" onClick={() => actions.seek(at)} title="Go to this moment">
+    <button
+      type="button"
+      className="check-moment row-button"
+      onClick={() => actions.seek(at)}
+      title="Go to this moment"
+    >
       <span className="mono">{formatInstant(at)}</span>
       <span>
         {text}
@@ -182,9 +187,6 @@ function StopSwitch() {
     </p>
   )
 }
-
-const count = (events: number): string =>
-  events === 1 ? '1 event watched' : `${NUMBERS.format(events)} events watched`
 
 const NONE: readonly Monitor<LabTypes>[] = []
 

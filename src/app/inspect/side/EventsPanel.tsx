@@ -8,7 +8,8 @@ import { useStore } from '../../core/store.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { foldedWords, foldLines, type Line } from './fold-stories.ts'
 import { lastLineBy, storiesAt } from '../../core/time/scale.ts'
-import { READING_MS, useSlowly } from '../../frame/controls/use-throttled.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
+import { useReadable } from '../../frame/controls/use-throttled.ts'
 
 /** Lines in the list. A paused run has more, to scroll back through. */
 const SHOWN = { playing: 14, paused: 60 }
@@ -18,7 +19,7 @@ export function EventsPanel() {
   const playing = useStore((s) => s.playing)
   const calm = useStore((s) => s.speed <= 0.5)
   const ready = useStore((s) => s.frame !== null)
-  const news = useSlowly(newsOf, playing ? READING_MS : 0)
+  const news = useReadable(newsOf)
   // Freeze the list while the pointer is over it.
   const [held, setHeld] = useState<News | null>(null)
   const { recent, undoable } = (playing ? held : null) ?? news
@@ -34,6 +35,7 @@ export function EventsPanel() {
       <Redo />
       <ol
         ref={list}
+        className="plain-list"
         data-calm={calm || undefined}
         onPointerEnter={({ pointerType }) => pointerType === 'mouse' && setHeld(news)}
         onScroll={({ currentTarget }) => (isScrolled.current = currentTarget.scrollTop > 0)}
@@ -55,14 +57,9 @@ function Redo() {
   const redoable = useStore((s) => s.tree.redoable)
   if (!redoable) return null
   return (
-    <button
-      type="button"
-      className="link-button happened-redo"
-      onClick={() => actions.redo()}
-      title={`Redo (${MODIFIER}+Shift+Z)`}
-    >
+    <LinkButton className="happened-redo" onClick={() => actions.redo()} title={`Redo (${MODIFIER}+Shift+Z)`}>
       Redo
-    </button>
+    </LinkButton>
   )
 }
 
@@ -77,19 +74,18 @@ const Row = memo(function Row({ story, folded, undo }: { story: EventLine; folde
           {folded !== '' && <small className="dim"> ({folded})</small>}
         </span>
       </button>
-      <button
-        type="button"
-        className="link-button happened-why"
+      <LinkButton
+        className="happened-why"
         aria-label={`Why “${story.text}”?`}
         title="Why?"
         onClick={() => askWhy({ type: 'event', seq: story.seq })}
       >
         Why?
-      </button>
+      </LinkButton>
       {undo && (
-        <button type="button" className="link-button" onClick={() => actions.undo()} title={`Undo (${MODIFIER}+Z)`}>
+        <LinkButton onClick={() => actions.undo()} title={`Undo (${MODIFIER}+Z)`}>
           Undo
-        </button>
+        </LinkButton>
       )}
     </li>
   )

@@ -2,6 +2,7 @@ import { formatInstant } from '../../../base/units.ts'
 import { badNews, resultText, type RunResult } from '../../../features/outcome/result.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { useOutcome } from '../../core/answers/outcome.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 
 const MOST_SHOWN = 6
 
@@ -11,17 +12,17 @@ export function OutcomeSection() {
   const news = badNews(outcome)
   const unchecked = outcome.filter(({ grade }) => grade === 'not checked')
   return (
-    <section className="checks" aria-labelledby="outcome-title">
+    <section className="checks section" aria-labelledby="outcome-title">
       <h3 id="outcome-title">So far</h3>
       {news.length === 0 && <p>{outcome.length === 0 ? 'Checking…' : 'Nothing has gone wrong.'}</p>}
-      <ul>
+      <ul className="plain-list">
         {news.slice(0, MOST_SHOWN).map((result) => (
           <News key={result.id} result={result} />
         ))}
       </ul>
-      {news.length > MOST_SHOWN && <p className="check-source">And {news.length - MOST_SHOWN} more.</p>}
+      {news.length > MOST_SHOWN && <p className="small-print">And {news.length - MOST_SHOWN} more.</p>}
       {unchecked.map((result) => (
-        <p key={result.id} className="check-source">
+        <p key={result.id} className="small-print">
           {resultText(result)}
         </p>
       ))}
@@ -34,17 +35,12 @@ function News({ result }: { result: RunResult }) {
   const isBroken = grade === 'broken'
   return (
     <li className="outcome-result" data-state={isBroken ? 'bad' : 'allowed'}>
-      <span className="check-sign" role="img" aria-label={isBroken ? 'Broken promise' : 'Allowed'}>
+      <span className="round-sign" role="img" aria-label={isBroken ? 'Broken promise' : 'Allowed'}>
         {isBroken ? '✕' : '⚠'}
       </span>
       <p>
         {request !== undefined && at !== undefined && `At ${formatInstant(at)}: `}
-        {resultText(result)}{' '}
-        {subject && (
-          <button type="button" className="link-button" onClick={() => askWhy(subject)}>
-            Why?
-          </button>
-        )}
+        {resultText(result)} {subject && <LinkButton onClick={() => askWhy(subject)}>Why?</LinkButton>}
       </p>
     </li>
   )

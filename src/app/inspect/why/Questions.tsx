@@ -6,6 +6,7 @@ import { askWhy } from '../../core/answers/ask.ts'
 import { spelled } from '../../core/names.ts'
 import { useStore } from '../../core/store.ts'
 import type { Offered } from './use-questions.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 import './questions.css'
 
 interface QuestionsProps extends Offered {
@@ -32,27 +33,25 @@ export function Questions({ current, isMenu, ...offered }: QuestionsProps) {
     >
       <FocusMenu {...offered} />
       {isMenu && (
-        <select
-          aria-label="Question"
+        <Select
+          label="Question"
+          prompt={questions.length === 0 ? none : 'Choose a question …'}
+          options={questions.map(({ text, at }) => ({ value: text, label: `${spelled(text)} (${timeText(at)})` }))}
           value={questions.some(({ text }) => text === current) ? (current ?? '') : ''}
-          onChange={({ target }) => questions.filter(({ text }) => text === target.value).forEach(choose)}
-        >
-          <option value="" disabled>
-            {questions.length === 0 ? none : 'Choose a question …'}
-          </option>
-          {questions.map(({ text, at }) => (
-            <option key={text} value={text}>
-              {spelled(text)} ({timeText(at)})
-            </option>
-          ))}
-        </select>
+          onChange={(chosen) => questions.filter(({ text }) => text === chosen).forEach(choose)}
+        />
       )}
       {!isMenu && questions.length === 0 && <p className="dim">{none}</p>}
       {!isMenu && questions.length > 0 && (
-        <ul ref={scrollable}>
+        <ul ref={scrollable} className="plain-list">
           {questions.map((one) => (
             <li key={one.text}>
-              <button type="button" aria-current={one.text === current || undefined} onClick={() => choose(one)}>
+              <button
+                type="button"
+                className="row-button"
+                aria-current={one.text === current || undefined}
+                onClick={() => choose(one)}
+              >
                 {spelled(one.text)} <small>{timeText(one.at)}</small>
               </button>
             </li>
@@ -80,17 +79,11 @@ function FocusMenu({ list, focus, setFocus }: Offered) {
   return (
     <label>
       <span>Ask about</span>
-      <select
+      <Select
+        options={[{ value: '', label: 'everything' }, ...all.map((one) => ({ value: idOf(one), label: nameOf(one) }))]}
         value={idOf(focus)}
-        onChange={({ target }) => setFocus(all.find((one) => idOf(one) === target.value) ?? null)}
-      >
-        <option value="">everything</option>
-        {all.map((one) => (
-          <option key={idOf(one)} value={idOf(one)}>
-            {nameOf(one)}
-          </option>
-        ))}
-      </select>
+        onChange={(id) => setFocus(all.find((one) => idOf(one) === id) ?? null)}
+      />
     </label>
   )
 }

@@ -3,7 +3,6 @@ import { createPortal, flushSync } from 'react-dom'
 import type { CauseDiagram, CauseStep } from '../../../features/cause/diagram.ts'
 import type { Explanation } from '../../../features/narration/explain.ts'
 import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
-import { Icon } from '../../../ui/icons.tsx'
 import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
 import { leaveWhyAt } from '../../core/answers/ask.ts'
@@ -11,6 +10,9 @@ import { useStore } from '../../core/store.ts'
 import { useCauseHandles } from '../move/CauseHandles.tsx'
 import { choose, Questions } from './Questions.tsx'
 import type { Offered } from './use-questions.ts'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
+import { closeOnEscape } from '../../frame/controls/closing.tsx'
 import './why-diagram.css'
 
 interface WhyDiagramProps {
@@ -39,7 +41,7 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
   const { moved, handles } = useCauseHandles(diagram)
   const steps = useStepsShown(diagram?.steps.length ?? 0)
   const leave = useCover(dialog, stage)
-  const close = () => leave(() => actions.openDialog(null))
+  const close = () => leave(actions.closeDialog)
   const askAbout = (_: CauseStep, index: number) => {
     const next = offered && further[index]
     if (!next) return undefined
@@ -57,15 +59,7 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
         {diagram && paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
       </div>
       <div data-picture="none">
-        <button
-          type="button"
-          className="icon-button"
-          aria-label="Close"
-          title="Back to the stage (Esc)"
-          onClick={close}
-        >
-          <Icon name="close" />
-        </button>
+        <IconButton icon="close" label="Close" title="Back to the stage (Esc)" onClick={close} />
         {diagram && tools}
       </div>
     </header>
@@ -73,14 +67,10 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
   return createPortal(
     <dialog
       ref={dialog}
-      className="why-diagram"
+      className="why-diagram covering-dialog"
       aria-label="Why?"
       data-menu={isMenu || undefined}
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
-        event.preventDefault()
-        close()
-      }}
+      onKeyDown={(event) => closeOnEscape(event, close)}
     >
       {diagram ? (
         <CauseFigure
@@ -133,25 +123,17 @@ const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ' 
 function useStepsShown(all: number): number {
   const isPresenting = useStore((s) => s.presenting !== null)
   const [shown, setShown] = useState(1)
+  const turn = (event: Event, by: number) => {
+    if (!isPresenting || by === 0) return
+    if (shown + by < 1 || shown + by > all) return event.type === 'keydown' ? actions.closeDialog() : undefined
+    event.preventDefault()
+    event.stopImmediatePropagation()
+    setShown(shown + by)
+  }
+  const isOnDiagram = ({ target }: Event) =>
+    target instanceof Element && target.closest('.why-diagram .cause-body') !== null
   // Listeners on the window come before the talk's.
-  useEffect(() => {
-    if (!isPresenting) return
-    const turn = (event: Event, by: number) => {
-      if (by === 0) return
-      if (shown + by < 1 || shown + by > all) return event.type === 'keydown' ? actions.openDialog(null) : undefined
-      event.preventDefault()
-      event.stopImmediatePropagation()
-      setShown(shown + by)
-    }
-    const onKey = (event: KeyboardEvent) => turn(event, TURNS[event.key] ?? 0)
-    const onClick = (event: MouseEvent) =>
-      turn(event, Number(event.target instanceof Element && event.target.closest('.why-diagram .cause-body') !== null))
-    addEventListener('keydown', onKey, true)
-    addEventListener('click', onClick, true)
-    return () => {
-      removeEventListener('keydown', onKey, true)
-      removeEventListener('click', onClick, true)
-    }
-  }, [isPresenting, shown, all])
+  useWindowEvent('keydown', (event) => turn(event, TURNS[event.key] ?? 0), { capture: true })
+  useWindowEvent('click', (event) => turn(event, Number(isOnDiagram(event))), { capture: true })
   return isPresenting ? shown : all
 }

@@ -15,6 +15,7 @@ import { Questions } from './Questions.tsx'
 import { Reason } from './Reason.tsx'
 import { type Offered, useQuestions } from './use-questions.ts'
 import { WhyDiagram } from './WhyDiagram.tsx'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import './why-panel.css'
 
 const ROOTS: Record<Root, string> = {
@@ -120,7 +121,7 @@ function WhyWords({ subject, answer, caption, at, offered }: Asked & { at: Micro
             onToggle={({ currentTarget }) => useWhy.setState({ isUnfolded: currentTarget.open })}
           >
             <summary>The events</summary>
-            <ol>
+            <ol className="plain-list">
               {answer.chain.lines.map((line, i) => (
                 <LineOf key={line.event.seq} line={line} now={now} first={i === 0} />
               ))}
@@ -132,9 +133,9 @@ function WhyWords({ subject, answer, caption, at, offered }: Asked & { at: Micro
       {moved && subject !== null && (
         <footer>
           <span className="dim">As of {formatInstant(at)}.</span>
-          <button type="button" className="button small" onClick={() => askWhy({ ...subject })}>
+          <Button className="small" onClick={() => askWhy({ ...subject })}>
             Ask about {formatInstant(now)}
-          </button>
+          </Button>
         </footer>
       )}
     </Drawer>
@@ -193,7 +194,7 @@ function LineOf({ line: { text, tone, event, root }, now, first }: { line: Line;
     <li data-tone={tone} data-root={root ?? undefined} data-first={first || undefined} data-event={seq}>
       <button
         type="button"
-        className="why-line"
+        className="why-line row-button"
         aria-current={at === now || undefined}
         title="Go to this moment"
         onClick={() => actions.seek(at)}

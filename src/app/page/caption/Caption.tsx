@@ -2,7 +2,7 @@ import { nameIds } from '../../../base/names.ts'
 import { type ComponentProps, memo, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import type { Script } from '../../../features/script/script.ts'
 import { later, onDemand } from '../../../ui/later.ts'
-import { useSlowly } from '../../frame/controls/use-throttled.ts'
+import { useReadable, useSlowly, wholeState } from '../../frame/controls/use-throttled.ts'
 import type { PageState } from '../../core/state.ts'
 import type { features } from '../../core/features.ts'
 import { useStore } from '../../core/store.ts'
@@ -24,6 +24,7 @@ import { useScenarioWays } from '../../frame/dock/folding.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
 import { isPreparation } from '../../../kernel/run.ts'
 import { useWelcomeStep } from '../header/use-welcome-step.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import './free-caption.css'
 
 /** How often the caption is chosen during playback. */
@@ -39,7 +40,6 @@ const Spoken = later(async () => (await import('./Spoken.tsx')).Spoken)
 const FaultTags = later(async () => (await import('./FaultTags.tsx')).FaultTags)
 
 const SILENT: CaptionWords = { text: '', hint: '', tone: 'plain', seq: null, subject: null }
-const wholeState = (state: PageState): PageState => state
 
 type CaptionProps = ComponentProps<typeof features.Caption>
 
@@ -73,8 +73,7 @@ function CueCaption() {
 
 /** A new cue shows at once, and anything else in its own time. */
 function useCueState(): PageState {
-  const playing = useStore((s) => s.playing)
-  const slow = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
+  const slow = useReadable(wholeState, CHOOSE_MS)
   return useStore((now) => (now.generation === slow.generation && cueIndexOf(now) === cueIndexOf(slow) ? slow : now))
 }
 
@@ -85,7 +84,7 @@ function RunCaption({ step }: CaptionProps) {
   const { lab, frame, script, generation, welcome } = state
   const free = useFreePlay(state)
   const current = useCurrent(step ? { ...state, scenario: null } : state, free)
-  const told = useReadable(current, generation, playing && pace?.isPaced !== true)
+  const told = useLingering(current, generation, playing && pace?.isPaced !== true)
   const next = useWelcomeStep()?.hint
   const { text, hint, tone, wrong, at, until } = welcome
     ? welcomeWords(state, current, told, next)
@@ -148,16 +147,15 @@ function spokenReason({ why = '' }: CaptionWords, free: FreePlay | null): string
 
 /** It stands beside *Why?*, or after the headline where that row is full. The styles show one of the two. */
 const WHAT_IF = (
-  <button
-    type="button"
-    className="link-button caption-what-if"
+  <LinkButton
+    className="caption-what-if"
     data-what-if=""
     aria-haspopup="dialog"
     title="This run with one thing changed, at another time, with other luck, or many times (V)"
     onClick={() => actions.openDialog('whatIf')}
   >
     What if…
-  </button>
+  </LinkButton>
 )
 
 function suggestionOf(free: FreePlay | null) {
@@ -258,7 +256,7 @@ const withoutHeading = (told: CaptionWords, state: PageState): CaptionWords =>
   told.text === headingOf(state) && told.hint !== '' ? { ...SILENT, hint: told.hint } : told
 
 /** At a constant speed, keeps a sentence for a moment. A pause, an action or a loss replaces it at once. */
-function useReadable(next: CaptionWords, generation: number, playing: boolean): CaptionWords {
+function useLingering(next: CaptionWords, generation: number, playing: boolean): CaptionWords {
   const [shown, setShown] = useState({ told: next, generation })
   const since = useRef({ sentence: '', time: 0 })
   const latest = useRef(next)

@@ -33,7 +33,7 @@ export function Phases({ phases, left }: PhasesProps) {
     fitted.current = content
   })
   return (
-    <ol ref={list} className="phases" aria-label="Steps">
+    <ol ref={list} className="phases plain-list" aria-label="Steps">
       {phases.map((phase, i) => (
         <li key={phase.id} data-state={phase.state} aria-current={phase.state === 'now' ? 'step' : undefined}>
           <Pill phase={phase} left={phase.state === 'now' ? left : 0} />

@@ -15,6 +15,7 @@ import { openSearch, useCanSearch } from '../../inspect/search/open-search.ts'
 import { useOnward } from '../../learn/story/use-onward.ts'
 import { useKeptNotice } from '../../play/branches/use-kept-notice.ts'
 import { hasOwnCuts, toggleCut } from '../../play/time/cut/toggle-cut.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 interface SuggestionProps {
   offers: readonly ButtonControl[]
@@ -44,9 +45,7 @@ export function Suggestion({ offers, isHopeless, isUrgent }: SuggestionProps) {
   }
   return (
     <div className="suggestion" role="group" aria-label="Things to try" data-urgent={isUrgent || undefined}>
-      <button
-        type="button"
-        className="button"
+      <Button
         title={offer?.title}
         data-long={label.length > LONG || undefined}
         onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse' ? offer?.label : undefined)}
@@ -54,7 +53,7 @@ export function Suggestion({ offers, isHopeless, isUrgent }: SuggestionProps) {
         onClick={take}
       >
         {label}
-      </button>
+      </Button>
       <MenuButton label="More to try" icon="chevronDown">
         <Others offers={offers.filter((other) => other !== offer)} />
       </MenuButton>

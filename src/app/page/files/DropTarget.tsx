@@ -1,41 +1,27 @@
-import { useLayoutEffect, useState } from 'react'
+import { useRef, useState } from 'react'
 import { openUserFiles } from './open-user-files.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import './drop-sign.css'
 
 /** Accepts files dropped anywhere on the page. */
 export function DropTarget() {
   const [over, setOver] = useState(false)
-  // A layout effect, so that the listeners are in place by the first paint.
-  useLayoutEffect(() => {
-    let entered: EventTarget | null = null
-    const onEnter = (event: DragEvent) => {
-      entered = event.target
-    }
-    const onOver = (event: DragEvent) => {
-      if (!bringsFiles(event)) return
-      event.preventDefault()
-      if (event.dataTransfer !== null) event.dataTransfer.dropEffect = 'copy'
-      setOver(true)
-    }
-    // `dragenter` fires before `dragleave`, so leaving the last entered element means leaving the window.
-    const onLeave = (event: DragEvent) => event.target === entered && setOver(false)
-    const onDrop = (event: DragEvent) => {
-      if (!bringsFiles(event)) return
-      event.preventDefault()
-      setOver(false)
-      take(event.dataTransfer)
-    }
-    window.addEventListener('dragenter', onEnter)
-    window.addEventListener('dragover', onOver)
-    window.addEventListener('dragleave', onLeave)
-    window.addEventListener('drop', onDrop)
-    return () => {
-      window.removeEventListener('dragenter', onEnter)
-      window.removeEventListener('dragover', onOver)
-      window.removeEventListener('dragleave', onLeave)
-      window.removeEventListener('drop', onDrop)
-    }
-  }, [])
+  const entered = useRef<EventTarget | null>(null)
+  useWindowEvent('dragenter', ({ target }) => (entered.current = target))
+  useWindowEvent('dragover', (event) => {
+    if (!bringsFiles(event)) return
+    event.preventDefault()
+    if (event.dataTransfer !== null) event.dataTransfer.dropEffect = 'copy'
+    setOver(true)
+  })
+  // `dragenter` fires before `dragleave`, so leaving the last entered element means leaving the window.
+  useWindowEvent('dragleave', ({ target }) => target === entered.current && setOver(false))
+  useWindowEvent('drop', (event) => {
+    if (!bringsFiles(event)) return
+    event.preventDefault()
+    setOver(false)
+    take(event.dataTransfer)
+  })
   return over && <DropSign />
 }
 

@@ -36,10 +36,7 @@ export async function openFiles(files: readonly File[], folders: readonly FileSy
     await (await import('../../play/program/open-program.ts')).openProgram(read.value.opened)
     hush('bad', said)
   } else if ('configFile' in read.value)
-    await (await import('../../play/config-file/open-config-file.ts')).openConfigFile(
-      read.value.lab,
-      read.value.configFile,
-    )
+    await (await import('../../play/config-file/open-config-file.ts')).openConfigFile(read.value)
   else if ('history' in read.value || 'verdict' in read.value) showForeign(read.value, said)
   else if ('lines' in read.value)
     await (await import('../../share/sharing/open-trace.ts')).openTrace(read.value, files[0]?.name ?? 'trace')

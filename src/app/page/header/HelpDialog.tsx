@@ -9,6 +9,7 @@ import { allTerms } from '../../frame/catalogue/terms.ts'
 import { openManual } from '../../core/pages/open-manual.ts'
 import { useStore } from '../../core/store.ts'
 import { letterKeys } from '../../frame/controls/taken-keys.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import './help-dialog.css'
 
 const KEYS: readonly { title: string; keys: readonly (readonly [keys: string, does: string])[] }[] = [
@@ -84,9 +85,7 @@ export function HelpDialog() {
   return (
     <Modal title="Help" className="help-dialog">
       <p>
-        <button type="button" className="button" onClick={() => openManual()}>
-          Open the manual
-        </button>
+        <Button onClick={() => openManual()}>Open the manual</Button>
       </p>
       {lab !== null && (
         <>
@@ -99,7 +98,7 @@ export function HelpDialog() {
       <div className="help-groups">
         {KEYS.map(({ title, keys }) => (
           <section key={title}>
-            <h4>{title}</h4>
+            <h4 className="small-heading">{title}</h4>
             <dl>
               {keys.map(([names, does]) => (
                 <div key={names}>
@@ -127,7 +126,7 @@ function LetterKeys() {
     setOn(areOn)
   }
   return (
-    <p className="help-switch">
+    <p className="row">
       <Switch id="letter-keys" {...{ on, onSwitch }} />
       <label htmlFor="letter-keys">One-letter keys</label>
       <span className="dim">Without them, Help is under More.</span>
@@ -143,7 +142,7 @@ function Legend({ load = none }: { load?: (() => Promise<readonly Sign[]>) | und
   return (
     <>
       <h3>On the stage</h3>
-      <ul className="help-legend">
+      <ul className="help-legend plain-list">
         {signs.map(({ sign, says }) => (
           <li key={says}>
             <svg className="help-sign" viewBox="-36 -38 72 72" aria-hidden="true">
@@ -169,7 +168,7 @@ function Terms({ lab }: { lab: string }) {
         {terms.map(({ term, says }) => (
           <div key={term}>
             <dt>{term}</dt>
-            <dd>{says}</dd>
+            <dd className="dim">{says}</dd>
           </div>
         ))}
       </dl>

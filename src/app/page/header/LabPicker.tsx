@@ -8,6 +8,7 @@ import { goToLab, MAIN_LABS, useTopics } from '../../frame/catalogue/topics.ts'
 import { TopicItems } from '../../frame/catalogue/TopicItems.tsx'
 import { comparisonOf } from '../../core/mode.ts'
 import { PageTitle } from '../../frame/controls/PageTitle.tsx'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 const LabMenu = onDemand(async () => (await import('../../frame/catalogue/LabMenu.tsx')).LabMenu)
 const LessonMenu = onDemand(async () => (await import('../../learn/lesson/LessonMenu.tsx')).LessonMenu)
@@ -41,9 +42,7 @@ export function LabPicker({ hasTabs }: { hasTabs: boolean }) {
         <Segments label="Main labs" options={TABS} value={id} onChange={(lab) => goToLab(lab, 'experiment')} />
       )}
       <div className="labs-all">
-        <button
-          type="button"
-          className="button quiet"
+        <QuietButton
           aria-label={isLesson ? `Outline: ${number ?? ''} ${name}` : `Lab: ${comparison?.title ?? labName}`}
           title={isLesson ? 'This lesson’s outline, and the lessons around it' : 'All labs'}
           {...button}
@@ -54,7 +53,7 @@ export function LabPicker({ hasTabs }: { hasTabs: boolean }) {
             {guide === null && current !== undefined && <span className="labs-topic">{current.title}</span>}
           </span>
           <Icon name="chevronDown" />
-        </button>
+        </QuietButton>
         {open && isLesson && <LessonMenu id={guide?.id ?? ''} title={name} onClose={close} />}
         {open && !isLesson && (
           <LabMenu open={comparison?.id ?? id} onClose={close} isComparison={comparison !== null} />

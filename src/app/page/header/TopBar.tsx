@@ -5,11 +5,10 @@ import { AssignmentButton } from '../../teach/assignment/AssignmentButton.tsx'
 import { DialogButton } from '../../frame/controls/DialogButton.tsx'
 import { RulesButton } from '../../frame/controls/RulesButton.tsx'
 import { FileChooser } from '../files/FileChooser.tsx'
-import { later } from '../../../ui/later.ts'
+import { later, onDemand } from '../../../ui/later.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { LabPicker } from './LabPicker.tsx'
-import { MoreButton } from './MoreButton.tsx'
 import { goToBook, switchTo } from '../../frame/catalogue/topics.ts'
 import { wayOf } from '../../core/address/whereabouts.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
@@ -17,6 +16,8 @@ import { Logo } from '../../frame/controls/Logo.tsx'
 import { HAS_ASK, openAsk } from '../../core/pages/open-ask.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
 import { hidesRun } from '../../core/mode.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
+import { useMenuButton } from '../../../ui/controls/MenuButton.tsx'
 import './top-bar.css'
 
 const ChecksBadge = later(async () => (await import('../../inspect/side/ChecksBadge.tsx')).ChecksBadge)
@@ -38,9 +39,8 @@ export const TopBar = memo(function TopBar() {
       <AssignmentButton />
       {hasLab && !hasTwin && <WaySwitch />}
       {HAS_ASK && (
-        <button
-          type="button"
-          className="button top-ask"
+        <Button
+          className="top-ask"
           aria-label="Ask"
           aria-haspopup="dialog"
           title="Search everything with a question (/)"
@@ -49,7 +49,7 @@ export const TopBar = memo(function TopBar() {
           <Icon name="search" size={18} />
           <span>Ask…</span>
           <kbd aria-hidden="true">/</kbd>
-        </button>
+        </Button>
       )}
       {!isWelcome && <BookButton />}
       <DialogButton dialog="course" className="button quiet top-course" title="All lessons, by chapter (G)">
@@ -74,25 +74,15 @@ function isReader(state: PageState): boolean {
 }
 
 const BookButton = () => (
-  <button
-    type="button"
-    className="button quiet top-book"
-    title="Chapters to read, with live figures"
-    onClick={goToBook}
-  >
+  <QuietButton className="top-book" title="Chapters to read, with live figures" onClick={goToBook}>
     Book
-  </button>
+  </QuietButton>
 )
 
 const MyRun = () => (
-  <button
-    type="button"
-    className="button quiet top-my-run"
-    title="Back to my run (Esc)"
-    onClick={() => actions.openDialog(null)}
-  >
+  <QuietButton className="top-my-run" title="Back to my run (Esc)" onClick={actions.closeDialog}>
     <Icon name="chevronLeft" /> My run
-  </button>
+  </QuietButton>
 )
 
 const WAYS = [
@@ -105,7 +95,7 @@ function WaySwitch() {
   const way = useStore(wayOf)
   if (useStore((s) => s.scenario?.playback.isLocked)) return null
   return (
-    <div className="top-way">
+    <div className="top-way" data-both={way === null || undefined}>
       <Segments label="Mode" options={WAYS} value={way} onChange={switchTo} />
     </div>
   )
@@ -118,16 +108,15 @@ function RunButtons() {
   return (
     <>
       <RulesButton />
-      <button
-        type="button"
-        className="button quiet opens-part top-inspect"
+      <QuietButton
+        className="opens-part top-inspect"
         aria-expanded={inspecting}
         title="Events, servers, clients, checks, metrics and settings (I)"
         onClick={toggleInspect}
       >
         Inspect
         {!inspecting && !isLesson && <ChecksBadge />}
-      </button>
+      </QuietButton>
     </>
   )
 }
@@ -136,4 +125,19 @@ function RunButtons() {
 function toggleInspect(): void {
   actions.openDialog(null)
   actions.keepOpen('details', !useStore.getState().details)
+}
+
+const MoreMenu = onDemand(async () => (await import('./MoreMenu.tsx')).MoreMenu)
+
+/** Opens help, tools, files and the page's settings. */
+function MoreButton() {
+  const { open, close, button } = useMenuButton()
+  return (
+    <div className="top-more">
+      <QuietButton aria-label="More" title="Help, tools, files and theme" {...button}>
+        <Icon name="more" size={20} />
+      </QuietButton>
+      {open && <MoreMenu onClose={close} />}
+    </div>
+  )
 }

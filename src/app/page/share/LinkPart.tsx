@@ -2,12 +2,12 @@ import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
-import { escaped } from '../../share/image-export/markup.ts'
 import { publicAddress } from '../../share/slides/subject.ts'
 import { chosenServer } from '../../core/chosen-server.ts'
 import { useStore } from '../../core/store.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { LinkField } from '../../frame/controls/LinkField.tsx'
+import { embedCode, type Kind, KINDS } from './view-parts.tsx'
 
 export interface Links {
   shared: SharedRun
@@ -24,14 +24,8 @@ const STARTS = [
   { value: 'now', label: 'This moment' },
   { value: 'start', label: 'From the beginning' },
 ] as const
-const KINDS = [
-  { value: 'page', label: 'Page' },
-  { value: 'present', label: 'Presentation' },
-  { value: 'embed', label: 'Embed code' },
-] as const
 
 type Start = (typeof STARTS)[number]['value']
-type Kind = (typeof KINDS)[number]['value']
 
 /** The run as a link to the page or to a presentation, or as HTML for another page. A teacher's lesson comes first. */
 export function LinkPart(links: Links) {
@@ -73,7 +67,7 @@ function RunLink({ shared, address, fromStart, left, start, kind }: Links & { st
   const link = {
     page: chosen,
     present: chosen.replace('#', '?present#'),
-    embed: `<iframe src="${escaped(framed)}" title="${escaped(title)}" width="960" height="540" style="border:0;max-width:100%" loading="lazy"></iframe>`,
+    embed: embedCode(framed, title),
   }[kind]
   return (
     <LinkField

@@ -16,6 +16,7 @@ import { ScenarioPart } from '../../share/sharing/ScenarioPart.tsx'
 import { TracePart } from '../../share/sharing/TracePart.tsx'
 import { runOwner } from '../../core/worker/filters.ts'
 import { TalkPart } from './TalkPart.tsx'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import '../../share/sharing/share-dialog.css'
 
 /** Shares the run as a link or file. Pauses the run, because a single moment is shared. */
@@ -28,9 +29,7 @@ function ShareRecording({ bytes }: { bytes: Uint8Array }) {
   return (
     <Modal title="Share" className="share-dialog">
       <p>A recording has no link. Send its file: dropped on the page, it opens at the first wrong answer.</p>
-      <button type="button" className="button" onClick={() => save('run.recording', new Blob([bytes.slice()]))}>
-        Save the recording
-      </button>
+      <Button onClick={() => save('run.recording', new Blob([bytes.slice()]))}>Save the recording</Button>
     </Modal>
   )
 }
@@ -95,14 +94,12 @@ function FilePart({ engine, shared, name }: FilePartProps) {
     <section aria-labelledby="share-files">
       <h3 id="share-files">Files</h3>
       <div className="share-picture">
-        <button
-          type="button"
-          className="button"
+        <Button
           title="JSON. Dropped on the page, it opens this moment again"
           onClick={() => save(name('run.json'), new Blob([writeRunFile(engine, shared)], { type: JSON_TYPE }))}
         >
           Save the run
-        </button>
+        </Button>
         <ScenarioPart lab={engine} shared={shared} name={name} />
         <TracePart lab={engine} shared={shared} name={name} />
       </div>

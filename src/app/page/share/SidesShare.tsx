@@ -5,16 +5,14 @@ import { fileName } from '../../frame/controls/save.ts'
 import { VideoPart } from '../../share/video/VideoPart.tsx'
 import { useState } from 'react'
 import { type SidesPlan, useSides } from '../../compare/sides/sides-state.ts'
-import { actions } from '../../core/actions.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { CompareShare } from '../../compare/CompareShare.tsx'
-import { sharedSides } from '../../compare/sides/share-sides.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { Exports } from '../../share/exports/Exports.tsx'
 import { sidesSubject } from './html-subject.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import '../../share/sharing/share-dialog.css'
 
-const close = () => actions.openDialog(null)
 const edit = async () => (await import('../../teach/maker/beats/beats-controller.ts')).editBeats()
 
 /** *Share*, while the page shows a comparison. */
@@ -23,11 +21,11 @@ export function SidesShare() {
   if (plan === null) return null
   const first = plan.id === '' && plan.source && plan.playback.stops === 'steps' && <LessonLink file={plan.source} />
   return (
-    <CompareShare pack={sharedSides} onClose={close} first={first}>
+    <CompareShare first={first}>
       {plan.source !== undefined && plan.challenge === null && (
-        <button type="button" className="button small" onClick={() => willOpen(edit())}>
+        <Button className="small" onClick={() => willOpen(edit())}>
           {plan.id === '' ? 'Edit this lesson' : 'Edit a copy'}
-        </button>
+        </Button>
       )}
       <SidesExports plan={plan} />
     </CompareShare>

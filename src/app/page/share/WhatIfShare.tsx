@@ -5,6 +5,7 @@ import { fileName, save } from '../../frame/controls/save.ts'
 import { usePacked } from '../../frame/controls/use-packed.ts'
 import { Exports } from '../../share/exports/Exports.tsx'
 import { ViewLink, ViewPicture } from './view-parts.tsx'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 /** Both runs as a link, a picture, a run file or an HTML file. */
 export function WhatIfShare() {
@@ -22,9 +23,7 @@ export function WhatIfShare() {
     <>
       <ViewLink {...{ title, hash }} says="Opens both runs beside each other at this moment." />
       <ViewPicture title={title} selector=".what-if-picture" nameOf={(format) => fileName(name, format)}>
-        <button type="button" className="button" onClick={saveRuns}>
-          Run file
-        </button>
+        <Button onClick={saveRuns}>Run file</Button>
       </ViewPicture>
       <Exports slides={null} html={{ name, says: 'Both runs, to play on a slide.', labs: [lab.id], content }} />
     </>

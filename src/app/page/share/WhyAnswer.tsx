@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { WhyPanel } from '../../inspect/why/WhyPanel.tsx'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 /** The answer to *Why?*, with buttons that save its diagram. */
 export function WhyAnswer() {
@@ -23,14 +24,9 @@ function SaveButtons() {
   return (
     <>
       {(['png', 'svg'] as const).map((format) => (
-        <button
-          key={format}
-          type="button"
-          className="button quiet"
-          onClick={({ currentTarget }) => void draw(format, currentTarget.closest('figure'))}
-        >
+        <QuietButton key={format} onClick={({ currentTarget }) => void draw(format, currentTarget.closest('figure'))}>
           Save {format.toUpperCase()}
-        </button>
+        </QuietButton>
       ))}
       <span role="status">{problem}</span>
     </>

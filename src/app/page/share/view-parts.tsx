@@ -5,37 +5,33 @@ import { save } from '../../frame/controls/save.ts'
 import { drawImage } from '../../share/image-export/draw.ts'
 import { escaped } from '../../share/image-export/markup.ts'
 import { fileOf } from '../../share/image-export/png.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import '../../share/sharing/share-dialog.css'
 
-const KINDS = [
+export const KINDS = [
   { value: 'page', label: 'Page' },
   { value: 'present', label: 'Presentation' },
   { value: 'embed', label: 'Embed code' },
 ] as const
 
+export type Kind = (typeof KINDS)[number]['value']
+
+export const embedCode = (address: string, title: string): string =>
+  `<iframe src="${escaped(address)}" title="${escaped(title)}" width="960" height="540" style="border:0;max-width:100%" loading="lazy"></iframe>`
+
 /** The address of a view that replaces the stage, as a page, a presentation or an embed. */
-export function ViewLink({
-  title,
-  says,
-  query = '',
-  hash = '',
-}: {
-  title: string
-  says: string
-  query?: string
-  hash?: string
-}) {
-  const [kind, setKind] = useState<(typeof KINDS)[number]['value']>('page')
+export function ViewLink(props: { title: string; says: string; query?: string; hash?: string }) {
+  const { title, says, query = '', hash = '' } = props
+  const [kind, setKind] = useState<Kind>('page')
   const search = [kind === 'page' ? '' : kind, query].filter(Boolean).join('&')
   const address = `${location.origin}${location.pathname}${search && `?${search}`}${hash}`
-  const code = `<iframe src="${escaped(address)}" title="${escaped(title)}" width="960" height="540" style="border:0;max-width:100%" loading="lazy"></iframe>`
   return (
     <section>
       <Segments label="Opens as" options={KINDS} value={kind} onChange={(one) => setKind(one)} />
       <LinkField
         key={kind}
         label={kind === 'embed' ? 'Embed code' : 'Link'}
-        address={kind === 'embed' ? code : address}
+        address={kind === 'embed' ? embedCode(address, title) : address}
         fingerprint={null}
         says={says}
       />
@@ -66,9 +62,9 @@ export function ViewPicture({ title, selector, nameOf, children }: ViewPicturePr
       <h3>Picture</h3>
       <footer>
         {(['svg', 'png'] as const).map((format) => (
-          <button key={format} type="button" className="button" onClick={() => void draw(format)}>
+          <Button key={format} onClick={() => void draw(format)}>
             {format.toUpperCase()}
-          </button>
+          </Button>
         ))}
         {children}
       </footer>

@@ -7,7 +7,7 @@ import { actions, MIN_SPEED } from '../../core/actions.ts'
 import { beat, nextBeat, wrongMove } from '../../share/slides/beat-calls.ts'
 import { client, cursor } from '../../core/time/playback.ts'
 import { order } from '../../core/worker/refusal.ts'
-import { lastFrame, nextFrame, painted, waitForFrame } from '../../core/worker/wait-for-frame.ts'
+import { lastFrame, nextFrame, painted, stateWhen, waitForFrame } from '../../core/worker/wait-for-frame.ts'
 import { useStore } from '../../core/store.ts'
 import type { PageSnapshot, RunCalls, TestCalls } from '../../core/test-api.ts'
 import { answerOf, expectTime, notWithin, snapshotOf } from '../../core/test-snapshot.ts'
@@ -187,15 +187,8 @@ async function after(act: () => void): Promise<PageSnapshot> {
 }
 
 /** Resolves as soon as the current lab or scenario has a frame. */
-function firstFrame(): Promise<void> {
-  const { lab, run, frame } = useStore.getState()
-  if (lab !== null && run !== null && frame !== null) return Promise.resolve()
-  return new Promise((resolve) => {
-    const stop = client.onFrame(() => {
-      stop()
-      resolve()
-    })
-  })
+async function firstFrame(): Promise<void> {
+  await stateWhen(useStore, ({ lab, run, frame }) => lab !== null && run !== null && frame !== null)
 }
 
 async function snapshot(): Promise<PageSnapshot> {

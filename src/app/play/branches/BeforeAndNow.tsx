@@ -1,14 +1,14 @@
 import { useMemo } from 'react'
 import type { AnyRun, Branch } from '../../../engine/messages.ts'
 import { actions } from '../../core/actions.ts'
-import { READING_MS, useSlowly } from '../../frame/controls/use-throttled.ts'
-import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { forkOf } from '../../frame/dock/fork.ts'
 import { contrast, type Outcome, outcomesOf, sentenceOf } from './outcomes.ts'
 import { useBranchOutcomes } from './use-outcomes.ts'
 import { features } from '../../core/features.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { useReadable, wholeState } from '../../frame/controls/use-throttled.ts'
 import './before-and-now.css'
 
 /** After an action in the past: what the old future led to, beside what the new one leads to. */
@@ -18,11 +18,9 @@ export function BeforeAndNow() {
   return branch === undefined || run === null ? null : <Futures branch={branch} run={run} />
 }
 
-const wholeState = (state: PageState): PageState => state
-
 function Futures({ branch, run }: { branch: Branch; run: AnyRun }) {
   const playing = useStore((s) => s.playing)
-  const { stories, violations, reached } = useSlowly(wholeState, playing ? READING_MS : 0)
+  const { stories, violations, reached } = useReadable(wholeState)
   const isBack = useStore((s) => s.rewound?.isBack === true)
   const from = forkOf(branch.commands, run.commands).at
   const hidden = useBranchOutcomes(branch, from)
@@ -40,27 +38,27 @@ function Futures({ branch, run }: { branch: Branch; run: AnyRun }) {
           none={isSame ? 'The same so far.' : playing || isBack ? 'No result yet.' : 'No result yet. Press play.'}
         />
       </dl>
-      <button
-        type="button"
-        className="button small"
+      <Button
+        className="small"
         title={`Put the ${isBack ? 'new' : 'old'} future on the stage`}
-        onClick={() => {
-          actions.openDialog(null)
-          actions.switchBranch(branch.id)
-        }}
+        onClick={() => goToBranch(branch.id)}
       >
         Switch
-      </button>
-      <button
-        type="button"
-        className="button small"
+      </Button>
+      <Button
+        className="small"
         title="Show both futures side by side"
         onClick={() => willOpen(features.compareBranch(branch.id))}
       >
         Compare
-      </button>
+      </Button>
     </section>
   )
+}
+
+export function goToBranch(id: number): void {
+  actions.closeDialog()
+  actions.switchBranch(id)
 }
 
 interface FutureProps {

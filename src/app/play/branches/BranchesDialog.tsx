@@ -7,20 +7,19 @@ import { Modal } from '../../frame/controls/Modal.tsx'
 import { useStore } from '../../core/store.ts'
 import { DeletedBranch } from './DeletedBranch.tsx'
 import { forkOf } from '../../frame/dock/fork.ts'
-import { BeforeAndNow } from './BeforeAndNow.tsx'
+import { BeforeAndNow, goToBranch } from './BeforeAndNow.tsx'
 import { type Outcome, outcomesOf, sentenceOf, summaryOf } from './outcomes.ts'
 import { useBranchOutcomes } from './use-outcomes.ts'
 import { features } from '../../core/features.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import './branches.css'
 
 /** Lets the user switch to, rename or delete the run's branches. */
 export function BranchesDialog() {
-  const { name, branches } = useStore((s) => s.tree)
-  const reached = useStore((s) => s.reached)
-  const stories = useStore((s) => s.stories)
-  const violations = useStore((s) => s.violations)
-  const commands = useStore((s) => s.run?.commands) ?? []
+  const { tree, reached, stories, violations, run } = useStore()
+  const { name, branches } = tree
+  const commands = run?.commands ?? []
   const forks = branches.map((branch) => forkOf(branch.commands, commands).at)
   const from = Math.min(...forks)
   const words = useWords(commands, branches.at(-1)?.commands)
@@ -46,9 +45,7 @@ export function BranchesDialog() {
       {branches.length === 0 && <p>There is one future so far. Go back in time and do something else.</p>}
       <footer>
         <span className="dim">Or beside the same run with another seed, or one setting changed:</span>
-        <button type="button" className="button" onClick={() => actions.openDialog('whatIf')}>
-          What if…
-        </button>
+        <Button onClick={() => actions.openDialog('whatIf')}>What if…</Button>
       </footer>
     </Modal>
   )
@@ -56,10 +53,8 @@ export function BranchesDialog() {
 
 function Row({ branch, from }: { branch: Branch; from: Micros }) {
   const { id, name, reached } = branch
-  const words = useWords(
-    branch.commands,
-    useStore((s) => s.run?.commands),
-  )
+  const shown = useStore((s) => s.run?.commands)
+  const words = useWords(branch.commands, shown)
   const outcomes = useBranchOutcomes(branch, from)
   return (
     <li>
@@ -69,33 +64,19 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
         {words}
       </p>
       <span className="branches-tools">
-        <button
-          type="button"
-          className="button primary small"
-          aria-label={`Go to ${name}`}
-          onClick={() => {
-            actions.openDialog(null)
-            actions.switchBranch(id)
-          }}
-        >
+        <PrimaryButton className="small" aria-label={`Go to ${name}`} onClick={() => goToBranch(id)}>
           Go there
-        </button>
-        <button
-          type="button"
-          className="button small"
+        </PrimaryButton>
+        <Button
+          className="small"
           aria-label={`Compare with ${name}`}
           onClick={() => willOpen(features.compareBranch(id))}
         >
           Compare
-        </button>
-        <button
-          type="button"
-          className="button small"
-          aria-label={`Delete ${name}`}
-          onClick={() => actions.deleteBranch(id)}
-        >
+        </Button>
+        <Button className="small" aria-label={`Delete ${name}`} onClick={() => actions.deleteBranch(id)}>
           Delete
-        </button>
+        </Button>
       </span>
       <small className="dim">seen up to {formatInstant(reached)}</small>
     </li>

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 /** Says which branch was deleted, and offers to put it back. */
 export function DeletedBranch() {
@@ -41,9 +42,9 @@ export function DeletedBranch() {
       {deleted !== undefined && (
         <>
           Deleted “{deleted}”.{' '}
-          <button type="button" className="button small" onClick={restore}>
+          <Button className="small" onClick={restore}>
             Undo
-          </button>
+          </Button>
         </>
       )}
     </p>

@@ -12,7 +12,7 @@ export function ConfigFileReport() {
   const unknown = left.filter(({ why }) => why === null)
   return (
     <Drawer title={name}>
-      <div className="config-file">
+      <div className="config-file scroller">
         <p>
           This run uses {taken.length === 1 ? 'one setting' : `${taken.length} settings`} of your file. Other settings
           have their real-world defaults. {caveats.join(' ')}
@@ -41,7 +41,7 @@ function Left({ title, settings }: { title: string; settings: readonly LeftSetti
       <summary>
         {title} ({settings.length})
       </summary>
-      <ul>
+      <ul className="plain-list">
         {settings.map(({ key, line, why }) => (
           <li key={`${line} ${key}`}>
             <span className="mono">{key}</span> {why !== null && <span className="dim">{why}</span>}

@@ -11,7 +11,7 @@ import { enterLab } from '../../core/open/enter-lab.ts'
 import { leaveLink } from '../../core/address/entries.ts'
 
 /** Begins a run of the lab under these settings, and shows what was made of them. */
-export async function openConfigFile(id: string, configFile: ConfigFile): Promise<void> {
+export async function openConfigFile({ lab: id, configFile }: { lab: string; configFile: ConfigFile }): Promise<void> {
   const lab = await loadLab(id)
   if (lab === null) return
   const real = withPresetOf(lab.engine, configFile)
@@ -22,12 +22,7 @@ export async function openConfigFile(id: string, configFile: ConfigFile): Promis
   }
   leaveLink()
   const { defaults } = real
-  enterLab(lab, {
-    configFile,
-    dialog: 'config',
-    speed: defaults.speed * configFile.slower,
-    playing: true,
-  })
+  enterLab(lab, { configFile, dialog: 'config', speed: defaults.speed * configFile.slower, playing: true })
   const setup = defaultSetup<LabTypes>(real, DEFAULT_SEED, configFile.servers, config.value)
   client.open(freshRun<LabTypes>(lab.engine, setup), [], [], defaults.opensAt)
 }

@@ -32,13 +32,13 @@ function HeldMessages({ world, at }: { world: WorldView; at: number }) {
   const round = oneRound(trays)
   const holds = world.network.hold === true
   return (
-    <div ref={root} className="held-messages" data-dragging={dragged === null ? undefined : ''}>
+    <div ref={root} className="held-messages scroller" data-dragging={dragged === null ? undefined : ''}>
       <p className="dim">
         {holds
           ? 'Messages wait at their receiver until you deliver them. Timers keep running.'
           : 'Messages are delivered automatically. Hold them to deliver them one by one.'}
       </p>
-      <div className="held-actions">
+      <div className="row">
         <Tool pressed={holds} onClick={() => hold(!holds)}>
           <span className="switch-dot" />
           Hold messages
@@ -91,7 +91,7 @@ function Timers({ processes, at }: { processes: readonly ProcessView[]; at: numb
       <h3>Timers</h3>
       {crowd && selected === null && <p className="dim">Select a server to see its timers.</p>}
       {!crowd && some.length === 0 && <p className="dim">No timer runs.</p>}
-      <ul>
+      <ul className="plain-list">
         {some.flatMap(({ id, status, timers }) =>
           timers.map(({ timer, dueAt }) => (
             <li key={`${id} ${timer}`}>

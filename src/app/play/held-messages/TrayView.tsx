@@ -37,7 +37,7 @@ export function TrayView({ tray, dragged }: TrayViewProps) {
           Deliver all
         </Tool>
       </header>
-      <ol>
+      <ol className="plain-list">
         {waiting.map((flight) => (
           <Chip key={flight.id} {...{ flight, tray, dragged }} />
         ))}

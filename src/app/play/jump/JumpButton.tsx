@@ -3,6 +3,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { onDemand } from '../../../ui/later.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 const JumpPanel = onDemand(async () => (await import('./JumpPanel.tsx')).JumpPanel)
 
@@ -13,10 +14,8 @@ export function JumpButton() {
   const ready = useStore((s) => s.frame !== null)
   return (
     <span className="jump-place">
-      <button
+      <QuietButton
         ref={opener}
-        type="button"
-        className="button quiet"
         aria-haspopup="dialog"
         aria-expanded={open}
         aria-disabled={!ready || undefined}
@@ -26,7 +25,7 @@ export function JumpButton() {
       >
         <Icon name="jump" />
         <span className="timeline-word">Jump</span>
-      </button>
+      </QuietButton>
       {open && (
         <JumpPanel
           onClose={(back) => {

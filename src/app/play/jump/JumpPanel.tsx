@@ -1,12 +1,13 @@
-import { type FormEvent, useId, useState } from 'react'
+import { useId, useState } from 'react'
 import { commonPredicatesOf } from '../../../features/conditions/common-predicates.ts'
 import type { JumpKind } from '../../../engine/messages.ts'
 import { PopoverDialog, type PopoverDialogProps } from '../../../ui/controls/Popover.tsx'
-import { Icon } from '../../../ui/icons.tsx'
 import { useStore } from '../../core/store.ts'
 import { jump, runUntil } from './jump.ts'
 import { kindsOf } from './kinds.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 import './jump.css'
 
 /** Jumps between events of a kind, or runs until a condition holds. Stays open for repeated jumps. */
@@ -15,7 +16,7 @@ export function JumpPanel({ onClose }: Pick<PopoverDialogProps, 'onClose'>) {
   if (lab === null) return null
   return (
     <PopoverDialog label="Jump" className="jump-panel" onClose={onClose}>
-      <ul>
+      <ul className="plain-list">
         {kindsOf(lab).map(({ to, label, says }) => (
           <li key={label} title={says}>
             <Pair to={to} label={label.toLowerCase()} />
@@ -32,24 +33,8 @@ export function JumpPanel({ onClose }: Pick<PopoverDialogProps, 'onClose'>) {
 function Pair({ to, label }: { to: JumpKind; label: string }) {
   return (
     <span className="jump-pair">
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={`Last ${label}`}
-        title={`Last ${label}`}
-        onClick={() => void jump(to, -1)}
-      >
-        <Icon name="chevronLeft" />
-      </button>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={`Next ${label}`}
-        title={`Next ${label}`}
-        onClick={() => void jump(to, 1)}
-      >
-        <Icon name="chevronRight" />
-      </button>
+      <IconButton icon="chevronLeft" label={`Last ${label}`} onClick={() => void jump(to, -1)} />
+      <IconButton icon="chevronRight" label={`Next ${label}`} onClick={() => void jump(to, 1)} />
     </span>
   )
 }
@@ -67,18 +52,14 @@ function MessageRow() {
       <label>
         Message
         <input
-          className="jump-field"
+          className="input jump-field"
           list={id}
           value={type}
           placeholder="type"
           onChange={({ target }) => setTyped(target.value.trim())}
         />
       </label>
-      <datalist id={id}>
-        {types.map((one) => (
-          <option key={one} value={one} />
-        ))}
-      </datalist>
+      <Suggestions id={id} values={types} />
     </li>
   )
 }
@@ -88,18 +69,17 @@ function Until({ patterns }: { patterns: readonly string[] }) {
   const [condition, setCondition] = useState('')
   const [said, setSaid] = useState<string | null>(null)
   const id = useId()
-  const run = async (event: FormEvent) => {
-    event.preventDefault()
+  const run = async () => {
     setSaid(null)
     setSaid(await runUntil(condition))
   }
   return (
-    <form className="jump-until" onSubmit={(event) => void run(event)}>
+    <form className="jump-until" onSubmit={onSubmit(run)}>
       <label htmlFor={id}>Run until</label>
       <span>
         <input
           id={id}
-          className="jump-field"
+          className="input jump-field"
           list={`${id}-known`}
           value={condition}
           placeholder={patterns[0]}
@@ -111,14 +91,18 @@ function Until({ patterns }: { patterns: readonly string[] }) {
           Run
         </Tool>
       </span>
-      <datalist id={`${id}-known`}>
-        {patterns.map((pattern) => (
-          <option key={pattern} value={pattern} />
-        ))}
-      </datalist>
-      <p id={`${id}-said`} role="alert">
+      <Suggestions id={`${id}-known`} values={patterns} />
+      <p id={`${id}-said`} className="problem" role="alert">
         {said}
       </p>
     </form>
   )
 }
+
+const Suggestions = ({ id, values }: { id: string; values: readonly string[] }) => (
+  <datalist id={id}>
+    {values.map((value) => (
+      <option key={value} value={value} />
+    ))}
+  </datalist>
+)

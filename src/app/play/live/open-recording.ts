@@ -5,6 +5,7 @@ import { openShared } from '../../core/open/open-shared.ts'
 import { useStore } from '../../core/store.ts'
 import { type RunOwner, runOwner } from '../../core/worker/filters.ts'
 import { sayAndOffer } from '../../core/notices.ts'
+import { copyText } from '../../frame/controls/clipboard.ts'
 
 /** Opens the recording that `netsplit maelstrom --open` serves. */
 export async function openServedRecording(): Promise<void> {
@@ -35,10 +36,6 @@ function ownerOf({ commandLine }: Recording, recording: Uint8Array): RunOwner {
 }
 
 async function copy(commandLine: string): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(commandLine)
-  } catch {
-    // Over plain HTTP there is no clipboard.
-    actions.say({ text: `The browser does not allow copying here. Copy it by hand: ${commandLine}`, tone: 'bad' })
-  }
+  if (await copyText(commandLine)) return
+  actions.say({ text: `The browser does not allow copying here. Copy it by hand: ${commandLine}`, tone: 'bad' })
 }

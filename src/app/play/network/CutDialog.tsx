@@ -8,12 +8,14 @@ import { among, keyOf, withClients, pairsAcross, serversOf, without } from '../.
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { useShown } from '../../frame/controls/use-shown.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import './cut-dialog.css'
 
 /** *Link by link*: cuts or mends each directed link between servers. */
 export function CutDialog() {
   const shown = useShown()
   const servers = shown === null ? 0 : serversOf(shown.frame.world.processes).length
+  const Form = servers > MOST_ROWS ? CutSide : Choice
   const wide = servers > MANY && servers <= MOST_ROWS
   return (
     <Modal title="Cut the network" className={wide ? 'cut-dialog cut-dialog-wide' : 'cut-dialog'}>
@@ -26,10 +28,6 @@ export function CutDialog() {
 const MANY = 9
 /** A larger matrix is unreadable, and thousands of checkboxes freeze the page. */
 const MOST_ROWS = 16
-
-function Form({ world }: { world: WorldView }) {
-  return serversOf(world.processes).length > MOST_ROWS ? <CutSide world={world} /> : <Choice world={world} />
-}
 
 function Choice({ world }: { world: WorldView }) {
   const servers = serversOf(world.processes)
@@ -55,7 +53,7 @@ function Choice({ world }: { world: WorldView }) {
       <div className="cut-scroll" data-many={servers.length > MANY || undefined}>
         <CutMatrix servers={servers} cut={wanted} onToggle={toggle} />
       </div>
-      <p className="cut-legend" aria-hidden="true">
+      <p className="cut-legend row small-print" aria-hidden="true">
         <i className="cut-sign" /> open
         <i className="cut-sign" data-cut="" /> cut
       </p>
@@ -63,9 +61,7 @@ function Choice({ world }: { world: WorldView }) {
         <span className="dim" aria-live="polite">
           {inWords(wanted, pairs.length)}
         </span>
-        <button type="button" className="button" onClick={() => actions.openDialog(null)}>
-          Cancel
-        </button>
+        <Button onClick={actions.closeDialog}>Cancel</Button>
         <Tool className="button primary" disabled={nothing ? 'nothing has changed' : null} onClick={apply}>
           Apply
         </Tool>

@@ -6,6 +6,9 @@ import { type CutWay, linksOfSide, readSide } from './cut-side.ts'
 import { withClients, serversOf } from '../../../base/sides.ts'
 import { heal } from '../../frame/stage/heal.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { TextField } from '../../../ui/controls/TextField.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 
 const WAYS: readonly { way: CutWay; label: string }[] = [
   { way: 'both', label: 'both ways' },
@@ -28,38 +31,26 @@ export function CutSide({ world }: { world: WorldView }) {
     actions.openDialog(null)
   }
   return (
-    <form
-      className="cut-side"
-      onSubmit={(event) => {
-        event.preventDefault()
-        apply()
-      }}
-    >
+    <form className="cut-side stack" onSubmit={onSubmit(apply)}>
       <p className="dim">
         {servers.length.toLocaleString('en')} servers are too many for a matrix. Name one side; all others are the
         other.
       </p>
-      <label htmlFor={id}>One side</label>
-      <span data-first="">
-        <input
-          id={id}
-          className="input"
+      <div data-first="">
+        <TextField
+          label="One side"
           value={text}
-          spellCheck={false}
-          autoComplete="off"
           aria-invalid={!links.ok}
           aria-describedby={`${id}-said`}
-          onChange={(event) => setText(event.currentTarget.value)}
+          onChange={setText}
         />
-      </span>
+      </div>
       <Ways world={world} way={way} onWay={setWay} />
-      <footer>
+      <footer className="row">
         <span id={`${id}-said`} className="dim" data-problem={!links.ok || undefined} aria-live="polite">
           {links.ok ? inWords(side.ok ? side.value.length : 0, servers.length, links.value.length) : links.error}
         </span>
-        <button type="button" className="button" onClick={() => actions.openDialog(null)}>
-          Cancel
-        </button>
+        <Button onClick={actions.closeDialog}>Cancel</Button>
         <Tool submits className="button primary" disabled={links.ok ? null : links.error}>
           Apply
         </Tool>
@@ -76,7 +67,7 @@ function Ways({ world, way, onWay }: { world: WorldView; way: CutWay; onWay(way:
     actions.openDialog(null)
   }
   return (
-    <div className="cut-quick" role="group" aria-label="Which way">
+    <div className="row" role="group" aria-label="Which way">
       {WAYS.map(({ way: one, label }) => (
         <Tool key={one} pressed={way === one} onClick={() => onWay(one)}>
           {label}

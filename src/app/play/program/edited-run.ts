@@ -37,6 +37,7 @@ export function showTestRun(file: ScenarioFile, page = controller): Promise<stri
 }
 
 /** Another program takes other steps, so a command has no place among those of its instant. */
-function atItsInstant({ within: _, ...command }: TimedCommand<LabTypes>): TimedCommand<LabTypes> {
+function atItsInstant(timed: TimedCommand<LabTypes>): TimedCommand<LabTypes> {
+  const { within: _, ...command } = timed
   return command
 }

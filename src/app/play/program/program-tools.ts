@@ -15,10 +15,11 @@ import { save } from '../../frame/controls/save.ts'
 import { useStore } from '../../core/store.ts'
 import { hasAddedCommands } from '../../core/keep/origin.ts'
 import { client } from '../../core/time/playback.ts'
-import { openPort, type Port } from '../../core/worker/port.ts'
+import type { Port } from '../../core/worker/port.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { replaceProgram, showTestRun } from './edited-run.ts'
+import { startJob } from '../../core/worker/job.ts'
 
 const get = useStore.getState
 
@@ -82,7 +83,6 @@ function test(exercise: Exercise, code: string, listener: (news: TestNews) => vo
   }
   const hear = (message: FromEngine): void => {
     wait()
-    if (message.type === 'broken') fail(message.text)
     if (message.type !== 'tested') return
     if (message.news.type === 'over') stop()
     watcher?.(message.news)
@@ -90,8 +90,7 @@ function test(exercise: Exercise, code: string, listener: (news: TestNews) => vo
   }
   void shown().then(() => {
     if (!wanted) return
-    port = openPort({ hear, died: fail })
-    port.post({ type: 'test', run: 0, lab: PROGRAM_LAB, code, exercise })
+    port = startJob({ type: 'test', run: 0, lab: PROGRAM_LAB, code, exercise }, hear, fail)
     wait()
   })
   return stop

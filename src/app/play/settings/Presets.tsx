@@ -4,6 +4,7 @@ import type { Preset } from '../../../features/definition/parts/setting.ts'
 import type { WorldView } from '../../../features/narration/world-view.ts'
 import { actions } from '../../core/actions.ts'
 import { isPreset, presetEffect, presetsOf } from './settings.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 
 /** Settings that go together, applied to the run as it goes on. One that cannot change there begins a fresh run. */
 export function Presets({ lab, world }: { lab: AnyLab; world: WorldView }) {
@@ -18,18 +19,17 @@ export function Presets({ lab, world }: { lab: AnyLab; world: WorldView }) {
   return (
     <section className="presets" aria-labelledby="presets-title">
       <h3 id="presets-title">Presets</h3>
-      <div className="presets-row" role="group" aria-labelledby="presets-title">
+      <div className="presets-row row" role="group" aria-labelledby="presets-title">
         {presets.map((preset) => (
-          <button
+          <Button
             key={preset.name}
-            type="button"
-            className="button small"
+            className="small"
             aria-pressed={preset === current}
             title={preset.source === undefined ? preset.says : `${preset.says} (${preset.source})`}
             onClick={() => preset !== current && apply(preset)}
           >
             {preset.label}
-          </button>
+          </Button>
         ))}
       </div>
       <p className="setting-says" aria-live="polite">

@@ -19,7 +19,8 @@ import { Switch } from '../../../ui/controls/Switch.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { type Shown, useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useAsk } from '../../core/pages/open-ask.ts'
-import '../../frame/controls/settings.css'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import '../../frame/settings/settings.css'
 
 /** All settings, in a drawer beside the running stage. */
 export function SettingsDialog() {
@@ -57,7 +58,7 @@ function Settings({ shown }: { shown: Shown }) {
   }
   return (
     <>
-      <div className="settings-scroll">
+      <div className="settings-scroll scroller">
         <Starts />
         <Presets lab={engine} world={world} />
         <section className="settings-group" aria-label="At hand">
@@ -120,12 +121,8 @@ function Footer({ waiting, onStart, onForget }: { waiting: number; onStart(): vo
     return (
       <footer>
         <span role="status">{waiting === 1 ? '1 change waits' : `${waiting} changes wait`} for a fresh run.</span>
-        <button type="button" className="button" onClick={onForget}>
-          Forget
-        </button>
-        <button type="button" className="button primary" onClick={onStart}>
-          Start afresh with these
-        </button>
+        <Button onClick={onForget}>Forget</Button>
+        <PrimaryButton onClick={onStart}>Start afresh with these</PrimaryButton>
       </footer>
     )
   }
@@ -180,21 +177,22 @@ function MistakeRow(props: { mistake: Mistake<LabTypes>; on: boolean; onSwitch(o
   )
 }
 
-function Disclosure(props: {
-  title: string
-  badge?: ReactNode
-  begins?: boolean
-  opens?: boolean
-  children: ReactNode
-}) {
-  const { title, badge, begins = false, opens = false, children } = props
+type DisclosureProps = { title: string; badge?: ReactNode; begins?: boolean; opens?: boolean; children: ReactNode }
+
+function Disclosure({ title, badge, begins = false, opens = false, children }: DisclosureProps) {
   const [open, setOpen] = useState(begins)
   if (opens && !open) setOpen(true)
   const body = useId()
   return (
     <section className="settings-more">
       <h3>
-        <button type="button" aria-expanded={open} aria-controls={body} onClick={() => setOpen(!open)}>
+        <button
+          type="button"
+          className="row-button"
+          aria-expanded={open}
+          aria-controls={body}
+          onClick={() => setOpen(!open)}
+        >
           <Icon name="chevronRight" size={14} />
           {title}
           {badge}

@@ -1,4 +1,4 @@
-import { type CSSProperties, useId, useState } from 'react'
+import { type ComponentProps, type CSSProperties, type ReactNode, useId, useState } from 'react'
 import {
   type Change,
   type ChoiceField,
@@ -14,6 +14,7 @@ import { NumberInput, useNumberDraft } from '../../../ui/controls/NumberInput.ts
 import { Switch } from '../../../ui/controls/Switch.tsx'
 import { formatNumber } from '../../../ui/controls/number-text.ts'
 import type { Result } from '../../../base/result.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 
 interface RowProps<F extends Field> {
   field: F
@@ -28,7 +29,6 @@ export function SettingRow({ field, waiting, onChange }: RowProps<Field>) {
     case 'number':
       return <NumberRow field={field} waiting={waiting} onChange={onChange} />
     case 'switch':
-      return <SwitchRow field={field} waiting={waiting} onChange={onChange} />
     case 'choice':
       return <ChoiceRow field={field} waiting={waiting} onChange={onChange} />
     case 'distribution':
@@ -48,6 +48,46 @@ function commit<V>(
   return null
 }
 
+interface FrameProps extends ComponentProps<'div'> {
+  id: string
+  field: Field
+  range: string
+  isWaiting?: boolean
+  problem: string | null
+}
+
+/** Puts the problem and the description below a row's controls, which name both with `notesOf`. */
+function Frame({ id, field, range, isWaiting, problem, children, ...attributes }: FrameProps) {
+  const { says, source, live } = field
+  const mark = live ? 'live' : isWaiting ? 'waits for a fresh run' : 'needs a fresh run'
+  return (
+    <div className="setting" data-setting={field.id} {...attributes}>
+      {children}
+      <p id={`${id}-problem`} className="setting-problem" role="alert">
+        {problem}
+      </p>
+      <p id={`${id}-says`} className="setting-says">
+        {says}{' '}
+        <span>
+          {range !== '' && `${range} · `}
+          {source} · <em data-live={live}>{mark}</em>
+        </span>
+      </p>
+    </div>
+  )
+}
+
+const notesOf = (id: string): string => `${id}-says ${id}-problem`
+
+const Head = ({ id, field, children }: { id: string; field: Field; children: ReactNode }) => (
+  <div className="setting-head">
+    <label className="setting-label" htmlFor={id}>
+      {field.label}
+    </label>
+    {children}
+  </div>
+)
+
 function NumberRow({ field, waiting, onChange }: RowProps<NumberField>) {
   const id = useId()
   const value = typeof waiting === 'number' ? waiting : field.value
@@ -55,13 +95,10 @@ function NumberRow({ field, waiting, onChange }: RowProps<NumberField>) {
   const { slider } = field
   const shown = Number.isFinite(draft.number) ? draft.number : value
   return (
-    <div className="setting" data-setting={field.id}>
-      <div className="setting-head">
-        <label className="setting-label" htmlFor={id}>
-          {field.label}
-        </label>
-        <NumberInput id={id} draft={draft} describedBy={`${id}-says ${id}-problem`} />
-      </div>
+    <Frame {...{ id, field }} range={field.range} isWaiting={waiting !== undefined} problem={draft.problem}>
+      <Head {...{ id, field }}>
+        <NumberInput id={id} draft={draft} describedBy={notesOf(id)} />
+      </Head>
       {slider !== null && (
         <input
           type="range"
@@ -81,9 +118,7 @@ function NumberRow({ field, waiting, onChange }: RowProps<NumberField>) {
           onBlur={draft.commit}
         />
       )}
-      <Problem id={`${id}-problem`} says={draft.problem} />
-      <Says id={`${id}-says`} field={field} range={field.range} waits={waiting !== undefined} />
-    </div>
+    </Frame>
   )
 }
 
@@ -92,10 +127,10 @@ function DistributionRow({ field, onChange }: RowProps<DistributionField>) {
   const [problem, setProblem] = useState<string | null>(null)
   const { choice, parts } = field
   return (
-    <div
-      className="setting"
+    <Frame
+      {...{ id, field, problem }}
+      range={parts[0]?.range ?? ''}
       role="group"
-      data-setting={field.id}
       aria-labelledby={`${id}-label`}
       aria-describedby={`${id}-says`}
     >
@@ -103,18 +138,12 @@ function DistributionRow({ field, onChange }: RowProps<DistributionField>) {
         <span id={`${id}-label`} className="setting-label">
           {field.label}
         </span>
-        <select
-          className="select"
-          aria-label={choice.label}
+        <Select
+          label={choice.label}
+          options={choice.among}
           value={choice.value}
-          onChange={(event) => setProblem(commit(choice, event.currentTarget.value, onChange))}
-        >
-          {choice.among.map(({ value, label }) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
+          onChange={(kind) => setProblem(commit(choice, kind, onChange))}
+        />
       </div>
       <div className="setting-parts">
         {parts.map((part) => (
@@ -128,9 +157,7 @@ function DistributionRow({ field, onChange }: RowProps<DistributionField>) {
           />
         ))}
       </div>
-      <Problem id={`${id}-problem`} says={problem} />
-      <Says id={`${id}-says`} field={field} range={parts[0]?.range ?? ''} />
-    </div>
+    </Frame>
   )
 }
 
@@ -152,73 +179,33 @@ function Part(props: {
   )
 }
 
-function SwitchRow({ field, waiting, onChange }: RowProps<SwitchField>) {
+function ChoiceRow({ field, waiting, onChange }: RowProps<ChoiceField | SwitchField>) {
   const id = useId()
   const [problem, setProblem] = useState<string | null>(null)
   return (
-    <div className="setting" data-setting={field.id}>
-      <label className="setting-head">
-        <span className="setting-label">{field.label}</span>
-        <Switch
-          on={typeof waiting === 'boolean' ? waiting : field.value}
-          describedBy={`${id}-says ${id}-problem`}
-          onSwitch={(value) => setProblem(commit(field, value, onChange))}
-        />
-      </label>
-      <Problem id={`${id}-problem`} says={problem} />
-      <Says id={`${id}-says`} field={field} range="on or off" waits={waiting !== undefined} />
-    </div>
-  )
-}
-
-function ChoiceRow({ field, waiting, onChange }: RowProps<ChoiceField>) {
-  const id = useId()
-  const [problem, setProblem] = useState<string | null>(null)
-  return (
-    <div className="setting" data-setting={field.id}>
-      <div className="setting-head">
-        <label className="setting-label" htmlFor={id}>
-          {field.label}
-        </label>
-        <select
-          id={id}
-          className="select"
-          aria-describedby={`${id}-says ${id}-problem`}
-          value={typeof waiting === 'string' ? waiting : field.value}
-          onChange={(event) => setProblem(commit(field, event.currentTarget.value, onChange))}
-        >
-          {field.among.map(({ value, label }) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </div>
-      <Problem id={`${id}-problem`} says={problem} />
-      <Says id={`${id}-says`} field={field} range="" waits={waiting !== undefined} />
-    </div>
-  )
-}
-
-function Says(props: { id: string; field: Field; range: string; waits?: boolean }) {
-  const { id, field, range, waits = false } = props
-  const { says, source, live } = field
-  const mark = live ? 'live' : waits ? 'waits for a fresh run' : 'needs a fresh run'
-  return (
-    <p id={id} className="setting-says">
-      {says}{' '}
-      <span>
-        {range !== '' && `${range} · `}
-        {source} · <em data-live={live}>{mark}</em>
-      </span>
-    </p>
-  )
-}
-
-function Problem({ id, says }: { id: string; says: string | null }) {
-  return (
-    <p id={id} className="setting-problem" role="alert">
-      {says}
-    </p>
+    <Frame
+      {...{ id, field, problem }}
+      range={field.kind === 'switch' ? 'on or off' : ''}
+      isWaiting={waiting !== undefined}
+    >
+      <Head {...{ id, field }}>
+        {field.kind === 'switch' ? (
+          <Switch
+            id={id}
+            on={typeof waiting === 'boolean' ? waiting : field.value}
+            describedBy={notesOf(id)}
+            onSwitch={(value) => setProblem(commit(field, value, onChange))}
+          />
+        ) : (
+          <Select
+            id={id}
+            aria-describedby={notesOf(id)}
+            options={field.among}
+            value={typeof waiting === 'string' ? waiting : field.value}
+            onChange={(value) => setProblem(commit(field, value, onChange))}
+          />
+        )}
+      </Head>
+    </Frame>
   )
 }

@@ -107,3 +107,4 @@ export const share = (value: number) => ({
 
 /** The source shown for built-in settings, which do not come from a paper. */
 export const BUILT_IN_SOURCE = 'this simulation'
+export const BUILT_IN = { source: BUILT_IN_SOURCE, live: true }

@@ -10,13 +10,14 @@ import { serverCount, withConfig } from '../../../features/definition/setup.ts'
 import type { WorldView } from '../../../features/narration/world-view.ts'
 import { distribution } from './settings-distribution.ts'
 import {
+  BUILT_IN,
+  BUILT_IN_SOURCE,
   type Change,
   count,
   type DistributionField,
   duration,
   type Field,
   type FieldGroup,
-  BUILT_IN_SOURCE,
   type NumberField,
   share,
   type SwitchField,
@@ -162,8 +163,7 @@ function loss(value: number): NumberField {
     id: 'loss',
     label: 'Message loss',
     says: 'The chance that a datagram is lost.',
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     ...share(value),
     change: (percent) => setNetwork({ loss: percent / 100 }),
   }
@@ -174,8 +174,7 @@ function duplication(network: NetworkSettings): NumberField {
     id: 'duplication',
     label: 'Duplication',
     says: 'The chance that a datagram arrives twice.',
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     ...share(network.duplication),
     change: (percent) => setNetwork({ duplication: percent / 100 }),
   }
@@ -187,8 +186,7 @@ function order({ fifo }: NetworkSettings): SwitchField {
     kind: 'switch',
     label: 'Order kept',
     says: 'On a link no datagram overtakes another. Switch it off to allow reordering.',
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     value: fifo,
     change: (value) => setNetwork({ fifo: value }),
   }
@@ -202,8 +200,7 @@ function bandwidth(network: NetworkSettings): NumberField {
     id: 'bandwidth',
     label: 'Bandwidth of a link',
     says: 'Messages queue behind each other. 0 stands for no limit.',
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     ...count(network.bandwidth / KB, 0, 1_000_000, 'kB/s'),
     whole: false,
     change: (value) => setNetwork({ bandwidth: Math.round(value * KB) }),
@@ -216,8 +213,7 @@ function lying(value: boolean): SwitchField {
     kind: 'switch',
     label: 'Lying disk',
     says: 'The disk confirms writes before they are safe, so a crash can lose them.',
-    source: BUILT_IN_SOURCE,
-    live: true,
+    ...BUILT_IN,
     value,
     change: (on) => ok({ command: { type: 'disk', lying: on } }),
   }

@@ -127,7 +127,7 @@ function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSyste
         ))}
       </div>
       <TripFields {...fields} />
-      <footer>
+      <footer className="row">
         <p id={problemId} role="alert" data-warns={!shown || undefined}>
           {shown?.text ?? (warning && `Warning: ${warning}.`)}
         </p>
@@ -158,7 +158,7 @@ function Examples({ plan, onChange }: { plan: WholePlan; onChange(plan: WholePla
     onChange(isShown(example) ? own : example)
   }
   return (
-    <div className="plan-examples" role="group" aria-label="Examples">
+    <div className="plan-examples row" role="group" aria-label="Examples">
       <span className="dim">Examples</span>
       {examples.map((example) => (
         <Tool key={example.label} pressed={isShown(example)} onClick={() => choose(example)}>

@@ -9,6 +9,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { copiesAt, type Draft, type DraftSite, serversIn, tripText } from './draft.ts'
 import { fieldText, type SystemDraft } from './system-draft.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 
 interface FieldsProps {
   draft: Draft
@@ -36,7 +37,7 @@ export function SystemFields({ systems, chosen, lab, config, onChange, marks }: 
   const type = (key: string, text: string) => onChange({ ...chosen, typed: { ...typed, [key]: text } })
   return (
     <fieldset className="plan-trips" aria-label="System and its settings">
-      <div className="plan-system">
+      <div className="plan-system row">
         <Segments
           label="System"
           options={systems.map(({ name }, value) => ({ value, label: name }))}
@@ -46,7 +47,7 @@ export function SystemFields({ systems, chosen, lab, config, onChange, marks }: 
         <span className="dim">{system.says}</span>
       </div>
       {system.inZones && (
-        <div className="plan-system">
+        <div className="plan-system row">
           <Segments
             label="The sites are"
             options={SITE_KINDS}
@@ -67,11 +68,12 @@ export function SystemFields({ systems, chosen, lab, config, onChange, marks }: 
         return among ? (
           <div key={key} className="text-field">
             <label htmlFor={`plan-${key}`}>{label}</label>
-            <select id={`plan-${key}`} className="input" {...field} onChange={({ target }) => type(key, target.value)}>
-              {[...new Set([...among, usual])].map((choice) => (
-                <option key={choice}>{choice}</option>
-              ))}
-            </select>
+            <Select
+              id={`plan-${key}`}
+              options={[...new Set([...among, usual])]}
+              {...field}
+              onChange={(text) => type(key, text)}
+            />
           </div>
         ) : (
           <TextField

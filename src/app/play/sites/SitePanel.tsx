@@ -81,13 +81,10 @@ function Panel(stage: StageRun) {
 
 function LeaderIn(stage: StageRun) {
   const plan = must(planOf(stage.setup), 'a plan')
-  const choose = (site: string) =>
-    willOpen(
-      changePlan(stage, {
-        ...stage.setup,
-        ...layoutOf(stage.lab, { ...plan, leaderIn: site === '' ? null : Number(site) }),
-      }),
-    )
+  const choose = (site: string) => {
+    const layout = layoutOf(stage.lab, { ...plan, leaderIn: site === '' ? null : Number(site) })
+    willOpen(changePlan(stage, { ...stage.setup, ...layout }))
+  }
   return (
     <label title="The site of the first leader. A change starts the run again.">
       First leader

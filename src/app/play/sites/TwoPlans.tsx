@@ -18,6 +18,7 @@ import { usePreviousPlan } from './previous-plan.ts'
 import { type StageRun, useSiteSurvey, useStageRun } from './stage-run.ts'
 import { fieldText } from './system-draft.ts'
 import { useSiteRuns } from './use-site-runs.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 import './site-panel.css'
 
 type Setup = StageRun['setup']
@@ -85,7 +86,9 @@ function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
         </table>
       </div>
       <footer>
-        <Maintenance sites={shared} value={maintained} onChange={maintain} />
+        <label>
+          Down for maintenance <Select options={maintenanceOf(shared)} value={maintained} onChange={maintain} />
+        </label>
         <Exports
           of={times === null ? null : () => ({ table: must(table.current, 'the table'), context, harms, times })}
         />
@@ -96,21 +99,8 @@ function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
 
 const siteNames = ({ sites = [] }: Setup): string[] => sites.map(({ name }) => name)
 
-function Maintenance({ sites, value, onChange }: { sites: string[]; value: string; onChange(site: string): void }) {
-  return (
-    <label>
-      Down for maintenance{' '}
-      <select className="select" value={value} onChange={({ target }) => onChange(target.value)}>
-        <option value="">nothing</option>
-        {sites.map((name) => (
-          <option key={name} value={name}>
-            a server in {name}
-          </option>
-        ))}
-      </select>
-    </label>
-  )
-}
+const maintenanceOf = (sites: readonly string[]) =>
+  ['', ...sites].map((value) => ({ value, label: value === '' ? 'nothing' : `a server in ${value}` }))
 
 const FORMATS = { svg: 'SVG', png: 'PNG', pptx: 'PowerPoint slide' } as const
 

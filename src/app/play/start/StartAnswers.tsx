@@ -4,6 +4,7 @@ import type { StartFinding, StartModel, StartQuestion } from '../../../features/
 import { cellKey, type Draft } from './draft.ts'
 import { Findings, type Players } from './StartFindings.tsx'
 import { TypedQuestion } from './TypedQuestion.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
 
 interface AnswersProps extends Players {
   model: StartModel
@@ -22,16 +23,14 @@ export function StartAnswers({ model, read, verdict, draft, onChange, ...players
       {model.questions && (
         <label className="start-question">
           Question
-          <select
-            className="input"
+          <Select
+            options={[
+              { value: '', label: 'What follows from this state?' },
+              ...model.questions.map(({ label }) => label),
+            ]}
             value={question?.label ?? ''}
-            onChange={({ target }) => onChange({ ...draft, question: target.value })}
-          >
-            <option value="">What follows from this state?</option>
-            {model.questions.map(({ label }) => (
-              <option key={label}>{label}</option>
-            ))}
-          </select>
+            onChange={(label) => onChange({ ...draft, question: label })}
+          />
         </label>
       )}
       {verdict && (
@@ -50,13 +49,9 @@ export function StartAnswers({ model, read, verdict, draft, onChange, ...players
   )
 }
 
-function Question({
-  question,
-  read,
-  draft,
-  onChange,
-  ...players
-}: Omit<AnswersProps, 'model' | 'verdict'> & { question: StartQuestion; read: JudgedStart }) {
+type QuestionProps = Omit<AnswersProps, 'model' | 'verdict'> & { question: StartQuestion; read: JudgedStart }
+
+function Question({ question, read, draft, onChange, ...players }: QuestionProps) {
   const keyOf = (name: string) => cellKey(name, question.label)
   const texts = Object.fromEntries(
     question.fields.map(({ name, example }) => [name, draft.texts[keyOf(name)] ?? example]),

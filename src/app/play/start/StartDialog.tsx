@@ -131,9 +131,9 @@ function Examples({ subject, draft, onChange }: { subject: Subject; draft: Draft
           Undo
         </Tool>
       </div>
-      <div className="start-buttons" role="group" aria-label="Examples">
+      <div className="row" role="group" aria-label="Examples">
         {subject.model.examples.map((example) => (
-          <Tool key={example.label} className="button" onClick={() => replace(draftOf(subject, example))}>
+          <Tool key={example.label} onClick={() => replace(draftOf(subject, example))}>
             {example.label}
           </Tool>
         ))}

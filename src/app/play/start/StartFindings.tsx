@@ -58,14 +58,14 @@ function Evidence({ title, table, runs, trials, onRun, onTrial }: StartFinding &
         </div>
       )}
       {(runs ?? trials) && (
-        <div className="start-buttons">
+        <div className="start-buttons row">
           {runs?.map(({ label, commands }) => (
-            <Tool key={label} className="button" onClick={() => onRun?.(commands)}>
+            <Tool key={label} onClick={() => onRun?.(commands)}>
               {label}
             </Tool>
           ))}
           {trials?.map(({ label, run }) => (
-            <Tool key={label} className="button" onClick={() => onTrial?.(run)}>
+            <Tool key={label} onClick={() => onTrial?.(run)}>
               {label}
             </Tool>
           ))}

@@ -19,7 +19,7 @@ export function TypedQuestion({ fields, texts, answer, findings, onChange, child
   const { problem, notes } = answer
   return (
     <>
-      <div className="start-stack">
+      <div className="stack">
         <div className="start-fields">
           {fields.map(({ name, label, says, size = 'line' }) => (
             <TextField
@@ -43,7 +43,7 @@ export function TypedQuestion({ fields, texts, answer, findings, onChange, child
         ))}
         {children}
       </div>
-      <div className="start-stack">
+      <div className="stack">
         <Findings findings={findings} {...players} />
       </div>
     </>

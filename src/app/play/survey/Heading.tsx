@@ -9,12 +9,15 @@ import { Icon } from '../../../ui/icons.tsx'
 import { LENGTHS, MY_RUN, NOTHING, otherSettings } from './choice.ts'
 import { change, jobOnPage } from './open.ts'
 import type { Chart } from './session.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
 
 /** The question, what each run does, and the setting that is compared. */
 export function Heading({ chart }: { chart: Chart }) {
   const { lab, choice, plan } = chart
   const { run, measure, compare } = choice
-  const { comparisons } = plan.question
+  const comparisons = plan.question.comparisons.map(({ id, label }) => ({ value: id, label }))
+  const options = [...comparisons, { value: NOTHING, label: 'Nothing' }]
   if (chart.back)
     return (
       <header className="survey-heading">
@@ -29,32 +32,19 @@ export function Heading({ chart }: { chart: Chart }) {
       <QuestionMenu chart={chart} />
       <div className="survey-choices" data-picture="none">
         {'until' in measure && (
-          <select
-            className="select"
-            aria-label="Length of each run"
+          <Select
+            label="Length of each run"
+            options={[...new Set([...LENGTHS, measure.until])].map((value) => ({
+              value,
+              label: `${formatDuration(value)} each`,
+            }))}
             value={measure.until}
-            onChange={({ target }) => change({ ...choice, measure: { ...measure, until: Number(target.value) } })}
-          >
-            {[...new Set([...LENGTHS, measure.until])].map((length) => (
-              <option key={length} value={length}>
-                {formatDuration(length)} each
-              </option>
-            ))}
-          </select>
+            onChange={(until) => change({ ...choice, measure: { ...measure, until } })}
+          />
         )}
         <label>
           Compare
-          <select
-            className="select"
-            value={compare}
-            onChange={({ target }) => change({ run, measure, compare: target.value })}
-          >
-            {comparisons.map(({ id, label }) => (
-              <option key={id} value={id}>
-                {label}
-              </option>
-            ))}
-            <option value={NOTHING}>Nothing</option>
+          <Select options={options} value={compare} onChange={(id) => change({ run, measure, compare: id })}>
             <optgroup label="Settings">
               {otherSettings(lab, plan.question, plan.rows[0]?.job ?? choice, compare).map(({ key, label }) => (
                 <option key={key} value={key}>
@@ -62,7 +52,7 @@ export function Heading({ chart }: { chart: Chart }) {
                 </option>
               ))}
             </optgroup>
-          </select>
+          </Select>
         </label>
       </div>
       <p>
@@ -80,9 +70,9 @@ export function NextQuestion({ chart: { surveys, choice, plan } }: { chart: Char
   const other = surveys[surveys.findIndex(({ id }) => id === plan.question.id) + 1] ?? surveys[0]
   if (other === undefined || other.id === plan.question.id) return null
   return (
-    <button type="button" className="link-button survey-next" onClick={() => ask(choice, other.id)}>
+    <LinkButton className="survey-next" onClick={() => ask(choice, other.id)}>
       Next: {other.title}
-    </button>
+    </LinkButton>
   )
 }
 

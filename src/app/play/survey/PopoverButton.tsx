@@ -1,6 +1,7 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { PopoverDialog } from '../../../ui/controls/Popover.tsx'
-import { Icon } from '../../../ui/icons.tsx'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
+import { usePopoverButton } from '../../frame/controls/closing.tsx'
 
 interface PopoverButtonProps {
   title: string
@@ -11,31 +12,17 @@ interface PopoverButtonProps {
 
 /** A button with a small dialog, which leaves the chart open behind it. */
 export function PopoverButton({ title, text, className = 'button quiet', children }: PopoverButtonProps) {
-  const [isOpen, setOpen] = useState(false)
-  const [button, setButton] = useState<HTMLButtonElement | null>(null)
-  const close = (returnsFocus = true) => {
-    setOpen(false)
-    if (returnsFocus) button?.focus()
-  }
+  const { isOpen, close, button } = usePopoverButton()
   return (
     <div>
-      <button
-        ref={setButton}
-        type="button"
-        {...{ className, title }}
-        aria-haspopup="dialog"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <button type="button" {...{ className, title }} {...button}>
         {text}
       </button>
       {isOpen && (
         <PopoverDialog label={title} className="survey-popover" takesKeys onClose={close}>
           <h3>{title}</h3>
           {children(close)}
-          <button type="button" className="icon-button quiet" aria-label="Close" onClick={() => close()}>
-            <Icon name="close" />
-          </button>
+          <IconButton icon="close" className="quiet" label="Close" onClick={() => close()} />
         </PopoverDialog>
       )}
     </div>

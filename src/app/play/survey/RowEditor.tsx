@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { same } from '../../../check/plain.ts'
 import { MAX_ROWS } from '../../../features/survey/plan.ts'
 import { kindOf, sameSetting, tidied, variableSettings } from '../../../features/survey/settings.ts'
@@ -7,6 +7,9 @@ import { willOpen } from '../../core/open/pending.ts'
 import { inOrder, NOTHING } from './choice.ts'
 import { PopoverButton } from './PopoverButton.tsx'
 import { type Chart, choose } from './session.ts'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 
 /** A row's name, which opens its values. */
 export function RowButton({ chart, index, isOwn }: { chart: Chart; index: number; isOwn: boolean }) {
@@ -62,32 +65,28 @@ function RowForm({ chart, index, close }: { chart: Chart; index: number; close()
       ),
     )
   }
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
+  const submit = () => {
     if (others.some((other) => Object.keys(row).every((key) => sameSetting(lab, key, other[key], row[key]))))
       setProblem('The chart has this row. Enter another value')
     else apply(inOrder([...others, tidied(lab, row)]))
   }
   return (
-    <form onSubmit={submit}>
+    <form onSubmit={onSubmit(submit)}>
       {Object.entries(row).map(([key, value]) => {
         const kind = kindOf(lab, key)
         const options = kind?.type === 'choice' ? kind.among : kind?.type === 'switch' ? ['off', 'on'] : null
-        const onChange = ({ target }: { target: { value: string } }) => setRow({ ...row, [key]: target.value })
+        const set = (text: string) => setRow({ ...row, [key]: text })
         return (
           <label key={key}>
             {labelOf(key)}
             {options ? (
-              <select className="select" {...{ value, onChange }}>
-                {options.map((option) => (
-                  <option key={option}>{option}</option>
-                ))}
-              </select>
+              <Select options={options} value={value} onChange={set} />
             ) : (
               <input
                 className="input"
                 maxLength={40}
-                {...{ value, onChange }}
+                value={value}
+                onChange={({ target }) => set(target.value)}
                 onFocus={({ target }) => target.select()}
               />
             )}
@@ -95,14 +94,10 @@ function RowForm({ chart, index, close }: { chart: Chart; index: number; close()
         )
       })}
       {problem !== null && <p role="alert">{problem}.</p>}
-      <footer>
-        <button type="submit" className="button primary">
-          Run it
-        </button>
+      <footer className="row">
+        <PrimaryButton type="submit">Run it</PrimaryButton>
         {index < choice.rows.length && others.length > 0 && (
-          <button type="button" className="button" onClick={() => apply(others)}>
-            Remove the row
-          </button>
+          <Button onClick={() => apply(others)}>Remove the row</Button>
         )}
       </footer>
     </form>

@@ -3,6 +3,7 @@ import type { Survey } from '../../../features/survey/survey.ts'
 import { useLate } from '../../../ui/later.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
 import { openSurvey } from '../../core/pages/open-survey.ts'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 
 function useSurveysOf(lab = ''): readonly Survey[] {
   const load = useCallback(async () => ({ lab, surveys: await (await engineLoaders[lab]?.())?.surveys?.() }), [lab])
@@ -16,13 +17,8 @@ export function LessonSurvey({ lesson }: { lesson: string }) {
   const survey = useSurveysOf(lab).find(({ lessons }) => lessons.includes(name))
   if (survey === undefined) return null
   return (
-    <button
-      type="button"
-      className="button quiet"
-      title={survey.title}
-      onClick={() => openSurvey(`${lab}/${survey.id}`)}
-    >
+    <QuietButton title={survey.title} onClick={() => openSurvey(`${lab}/${survey.id}`)}>
       Many runs
-    </button>
+    </QuietButton>
   )
 }

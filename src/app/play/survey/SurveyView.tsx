@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import { surveyConclusion } from '../../../features/survey/conclusion.ts'
 import { hasStarted } from '../../../features/survey/failures.ts'
 import { rankOf } from '../../../features/survey/summary.ts'
@@ -21,6 +21,10 @@ import { AddRow } from './RowEditor.tsx'
 import { chartFileName, PartialNote } from './saving.tsx'
 import { type Chart, isWhole, startRuns, stopRuns } from './session.ts'
 import { type Own, useOwn } from './use-own.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
+import { type Column, DataTable } from '../../../ui/controls/DataTable.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
+import { useViewFocus } from './use-view-focus.ts'
 import '../../../ui/stage/figures/scenery.css'
 import './survey.css'
 
@@ -32,14 +36,10 @@ export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
   const { plan } = chart
   const { dot, frame, night } = plan.question.look
   const own = useOwn(chart)
-  const root = useRef<HTMLElement>(null)
+  const root = useViewFocus()
   const embedded = useStore((s) => s.embedded)
   const isPresenting = useStore((s) => s.presenting !== null)
   useAddress(queryOf(chart.parameters), partOf(chart.parameters))
-  // The button that opened the chart is gone. An embed must not take the keys from its deck.
-  useEffect(() => {
-    if (!embedded) root.current?.focus()
-  }, [embedded])
   return (
     <main ref={root} className="survey" tabIndex={-1} lang="en" aria-label="Many runs" aria-busy={isBusy}>
       <div
@@ -111,46 +111,38 @@ function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
   const isGuided = useStore((s) => s.mode.type === 'lesson')
   const saveCsv = () => save(chartFileName(chart, 'csv'), new Blob([surveyCsv(plan, dots)], { type: 'text/csv' }))
   return (
-    <div className="survey-tools">
-      <button type="button" className="button" onClick={chart.back ?? backToRun}>
+    <div className="survey-tools dock-card row">
+      <Button onClick={chart.back ?? backToRun}>
         <Icon name="chevronLeft" />
         <span>{chart.back ? 'Back to both runs' : isGuided ? 'Back to the lesson' : 'Back to my run'}</span>
-      </button>
+      </Button>
       <div className="survey-progress">
         {isWhole(chart, dots) ? (
           <NextQuestion chart={chart} />
         ) : (
           <>
             <progress aria-label="Finished runs" max={choice.runs * choice.rows.length} value={dots.flat().length} />
-            <button type="button" className="button quiet" onClick={() => (isBusy ? stopRuns() : startRuns())}>
+            <QuietButton onClick={() => (isBusy ? stopRuns() : startRuns())}>
               {isBusy ? 'Stop' : 'Run again'}
-            </button>
+            </QuietButton>
           </>
         )}
       </div>
       {!chart.back && (
-        <select
-          className="select"
-          aria-label="Runs in each row"
+        <Select
+          label="Runs in each row"
+          options={RUN_COUNTS.map((value) => ({ value, label: `${amountText(value)} runs` }))}
           value={choice.runs}
-          onChange={({ target }) => change({ ...choice, runs: Number(target.value) })}
-        >
-          {RUN_COUNTS.map((count) => (
-            <option key={count} value={count}>
-              {amountText(count)} runs
-            </option>
-          ))}
-        </select>
+          onChange={(runs) => change({ ...choice, runs })}
+        />
       )}
       <AddRow chart={chart} />
       <PopoverButton title="The results as a table" text="Table, CSV">
         {() => (
           <>
             <Table {...shown} />
-            <footer>
-              <button type="button" className="button" onClick={saveCsv}>
-                Save as CSV
-              </button>
+            <footer className="row">
+              <Button onClick={saveCsv}>Save as CSV</Button>
               <PartialNote chart={chart} />
             </footer>
           </>
@@ -179,27 +171,8 @@ function Table({ chart: { plan }, dots }: Shown) {
 
 function Cells({ label, cells }: { label: string; cells: readonly string[][] }) {
   const [head = [], ...lines] = cells
-  return (
-    <table aria-label={label}>
-      <thead>
-        <tr>
-          {head.map((text) => (
-            <th key={text} scope="col">
-              {text}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {lines.map(([name, ...cells]) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
-            {cells.map((text, i) => (
-              <td key={head[i + 1]}>{text}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+  const columns = head.map(
+    (title, i): Column<string[]> => ({ title, cell: (line) => line[i], ...(i > 0 && { align: 'end' }) }),
   )
+  return <DataTable {...{ label, columns }} rows={lines} rowKey={(_, i) => i} />
 }

@@ -13,7 +13,7 @@ export function RunsDialog() {
   const runs = inOrder(storedRuns.use(({ value }) => value))
   const keeps = useTrouble(({ unsaved }) => !unsaved.some(({ key }) => key === 'runs'))
   return (
-    <Modal title="Last runs" className="branches-dialog">
+    <Modal title="Last runs">
       <p className="dim">
         Your runs stay in this browser and go nowhere else. The oldest make room once all of them take 1 MB.
       </p>

@@ -4,12 +4,10 @@ import { sidesControls } from '../../../../files/comparison/sides-controls.ts'
 import type { Pressable } from '../../../../features/controls/find-control.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { DockControls } from '../../../frame/dock/DockControls.tsx'
-import { QrButton } from '../../../frame/dock/QrButton.tsx'
 import { DockView } from '../../../frame/dock/DockView.tsx'
 import { linearScale, useStoryScale } from '../../../frame/dock/scale.ts'
 import { type ScrubberMark, ScrubberView } from '../../../frame/dock/ScrubberView.tsx'
 import { SpeedButton } from '../../../frame/dock/SpeedButton.tsx'
-import { actions as page } from '../../../core/actions.ts'
 import { useStore } from '../../../core/store.ts'
 import { currencyOf, plainRequest } from '../answers.ts'
 import { freeClient } from '../requests.ts'
@@ -18,6 +16,7 @@ import { playSides, seekSides, sidesCursor, undoBoth } from '../sides-controller
 import { type SideShown, useSides } from '../sides-state.ts'
 import type { Situation } from '../use-situation.ts'
 import { playAt } from '../../../core/time/playback.ts'
+import { TalkButtons } from '../../../frame/dock/QrButton.tsx'
 
 interface Props {
   sides: Pair<SideShown>
@@ -69,12 +68,7 @@ export function SidesDock({ sides, situation }: Props) {
       >
         Undo
       </Tool>
-      {presenting && <QrButton />}
-      {presenting && (
-        <Tool className="button quiet" title="End the presentation (Esc)" onClick={() => page.setPresenting(null)}>
-          End
-        </Tool>
-      )}
+      {presenting && <TalkButtons />}
     </DockView>
   )
 }

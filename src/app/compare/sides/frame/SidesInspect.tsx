@@ -25,7 +25,7 @@ export function SidesInspect() {
         <Record key={i} index={i} side={sides[i]} />
       ))}
       <AnswerTable sides={sides} />
-      <div className="sides-tools">
+      <div className="row">
         <Tool title="To the previous request or answer (←)" onClick={() => strideSides(-1)}>
           Previous answer
         </Tool>
@@ -47,7 +47,7 @@ export function SidesInspect() {
 function Record({ index, side }: { index: 0 | 1; side: SideShown }) {
   const { stuck } = useKept(side, side.frame?.moment.at ?? 0)
   return (
-    <section className="sides-record">
+    <section className="sides-record row">
       <h2>{side.name}</h2>
       <Tool
         className="button small"

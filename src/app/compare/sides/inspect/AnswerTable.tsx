@@ -1,8 +1,8 @@
 import { personAt, useSituation } from '../use-situation.ts'
 import { formatInstant, type Micros } from '../../../../base/units.ts'
-import { type ComparedAnswer, compareAnswers, type GivenAnswer } from '../../../../files/comparison/compared-answers.ts'
+import type { ComparedAnswer, GivenAnswer } from '../../../../files/comparison/compared-answers.ts'
 import type { Pair } from '../../../../files/comparison/comparison.ts'
-import { answerOf, askedOf, lostIn, plainRequest } from '../answers.ts'
+import { answerOf, answersOfBoth, askedOf, lostIn, plainRequest } from '../answers.ts'
 import { seekSides } from '../sides-controller.ts'
 import type { SideShown } from '../sides-state.ts'
 import { shortly } from '../shortly.ts'
@@ -11,13 +11,7 @@ import { type Kept, useKept } from '../use-kept.ts'
 /** Every request so far, the newest first, with both answers and their latencies. */
 export function AnswerTable({ sides }: { sides: Pair<SideShown> }) {
   const at = sides[0].frame?.moment.at ?? 0
-  const rows = compareAnswers(
-    [
-      { lab: sides[0].lab.engine, operations: sides[0].operations },
-      { lab: sides[1].lab.engine, operations: sides[1].operations },
-    ],
-    at,
-  )
+  const rows = answersOfBoth(sides, at)
   const kept = [useKept(sides[0], at), useKept(sides[1], at)] as const
   const longest = Math.max(1, ...rows.flatMap(({ answers }) => answers.map((answer) => answer?.after ?? 0)))
   const { apart } = useSituation(sides)
@@ -82,6 +76,7 @@ const stuckAt = ({ stuck }: Kept, id: string): Kept['stuck'] => (stuck?.id === i
 function Answer({ answer, stuck, longest }: { answer: GivenAnswer | null; stuck: Kept['stuck']; longest: Micros }) {
   if (answer === null) return <td className="dim">not asked</td>
   const { text, verdict, after } = answer
+  const took = verdict === 'waiting' ? '' : `${verdict === 'open' ? 'timed out after' : 'after'} ${shortly(after)}`
   return (
     <td data-answer={verdict} data-stuck={stuck === null ? undefined : ''}>
       <span className="sides-answer">
@@ -92,13 +87,7 @@ function Answer({ answer, stuck, longest }: { answer: GivenAnswer | null; stuck:
         className="dim"
         title={stuck === null ? undefined : 'No single order of all requests explains this answer'}
       >
-        {stuck !== null
-          ? stuck.despite === null
-            ? 'inconsistent'
-            : `misses ${stuck.despite}`
-          : verdict === 'waiting'
-            ? ''
-            : `${verdict === 'open' ? 'timed out after' : 'after'} ${shortly(after)}`}
+        {stuck === null ? took : stuck.despite === null ? 'inconsistent' : `misses ${stuck.despite}`}
       </small>
       <i style={{ width: `${(100 * after) / longest}%` }} aria-hidden="true" />
     </td>

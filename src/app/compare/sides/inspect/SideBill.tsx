@@ -19,7 +19,7 @@ export function SideBill({ side }: { side: SideShown }) {
   const verdict = ladder?.rungs.find(({ level }) => level === 'linearizable')?.verdict ?? 'open'
   const broken = verdict === 'broken'
   return (
-    <p className="sides-bill">
+    <p className="sides-bill row">
       <span data-bad={times.length < settled.length || undefined}>
         {times.length < settled.length ? 'not always available' : 'available'}:{' '}
         <b>

@@ -1,19 +1,17 @@
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { personAt, useSituation } from '../use-situation.ts'
-import { useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import { requestText } from '../../../../files/comparison/compared-answers.ts'
 import type { Pair } from '../../../../files/comparison/comparison.ts'
 import { faultSpans } from '../../../inspect/client/diagram/faults.ts'
-import { HistoryAxis, HistoryFaults } from '../../../inspect/client/diagram/HistoryAxis.tsx'
+import { HistoryAxis, HistoryCursor, HistoryFaults } from '../../../inspect/client/diagram/HistoryAxis.tsx'
 import type { Mark } from '../../../inspect/client/diagram/HistoryBar.tsx'
 import { toldByRun, tracks } from '../../../inspect/client/diagram/track.ts'
 import { TrackRow } from '../../../inspect/client/diagram/TrackRow.tsx'
-import { percent } from '../../../inspect/client/diagram/use-span.ts'
 import { SIDES } from '../../compare-state.ts'
 import { seekSides, sidesCursor } from '../sides-controller.ts'
 import { momentOf, recordsAt, type SideShown, useSides } from '../sides-state.ts'
 import { useKept } from '../use-kept.ts'
-import { useCursor } from '../../../frame/controls/use-cursor.ts'
 import '../../../inspect/client/client-panel.css'
 
 /** The client histories of both clusters on one time axis. */
@@ -24,12 +22,6 @@ export function SideTracks({ sides }: { sides: Pair<SideShown> }) {
   const { run } = sides[0]
   const faults = useMemo(() => faultSpans(run, at), [run, at])
   const { apart } = useSituation(sides)
-  const head = useRef<HTMLDivElement>(null)
-  useCursor(sidesCursor, (now) => {
-    if (head.current === null) return
-    const place = percent(now, span)
-    head.current.style.left = `calc(var(--history-label) + (100% - var(--history-label)) * ${place / 100})`
-  })
   return (
     <div className="sides-tracks history-plot" role="group" aria-label="Operations by client, on both sides">
       <HistoryAxis span={span} timed onSeek={seekSides} />
@@ -37,7 +29,7 @@ export function SideTracks({ sides }: { sides: Pair<SideShown> }) {
       {SIDES.map((i) => (
         <Side key={i} side={sides[i]} at={at} span={span} apart={apart} />
       ))}
-      <div ref={head} className="history-cursor" aria-hidden="true" />
+      <HistoryCursor cursor={sidesCursor} span={span} />
     </div>
   )
 }
@@ -69,10 +61,7 @@ function Side({ side, at, span, apart }: { side: SideShown; at: number; span: In
       {all.map((track) => (
         <TrackRow
           key={track.client}
-          track={track}
-          at={at}
-          span={span}
-          marks={marks}
+          {...{ track, at, span, marks }}
           pointed={NONE}
           waits={false}
           timed

@@ -13,17 +13,12 @@ import type { Situation } from '../use-situation.ts'
 import { useLabels } from '../../../frame/caption/language.ts'
 import { isLesson } from '../story.ts'
 import { useOnwardFrom } from '../../../learn/story/use-onward.ts'
+import { QuietButton } from '../../../../ui/controls/buttons.tsx'
+
+type Props = { plan: SidesPlan; situation: Situation; onWhy(reason: string): void }
 
 /** The beats of a story or lesson about two labs. */
-export function SidesLesson({
-  plan,
-  situation,
-  onWhy,
-}: {
-  plan: SidesPlan
-  situation: Situation
-  onWhy(reason: string): void
-}) {
+export function SidesLesson({ plan, situation, onWhy }: Props) {
   const say = useLabels()
   const step = useSides((s) => s.step)
   const task = useSides(openTask)
@@ -44,9 +39,9 @@ export function SidesLesson({
       tools={task && <SidesTaskTools key={step} {...{ task, situation }} />}
       aside={
         story !== undefined && (
-          <button type="button" className="button quiet lesson-try" onClick={() => openBuiltIn(story.id)}>
+          <QuietButton className="lesson-try" onClick={() => openBuiltIn(story.id)}>
             {say('tryYourself')}
-          </button>
+          </QuietButton>
         )
       }
       onWhy={(caption, reason) => onWhy(`${caption}\n${reason}`)}
@@ -55,13 +50,7 @@ export function SidesLesson({
 }
 
 /** The words of the latest script part on the way from a beat to the next. */
-function meanwhileOf({
-  plan,
-  sides,
-  step,
-  playing,
-  hasMissed,
-}: SidesState): { text: string; hint: string } | undefined {
+function meanwhileOf({ plan, sides, step, playing, hasMissed }: SidesState) {
   const { kind, at: from = 0 } = plan?.steps[step] ?? {}
   const now = sides?.[0].frame?.moment.at ?? 0
   const part = plan?.script.findLast(

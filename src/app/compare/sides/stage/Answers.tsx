@@ -36,14 +36,13 @@ export const Answers = memo(function Answers(props: AnswersProps) {
   )
 })
 
-function Answer(
-  props: Pick<AnswersProps, 'tail' | 'isPast'> & {
-    name: string
-    said: Said | undefined
-    fate: 'lost' | 'safe' | undefined
-  },
-) {
-  const { name, said, tail, isPast, fate } = props
+interface AnswerProps extends Pick<AnswersProps, 'tail' | 'isPast'> {
+  name: string
+  said: Said | undefined
+  fate: 'lost' | 'safe' | undefined
+}
+
+function Answer({ name, said, tail, isPast, fate }: AnswerProps) {
   if (fate !== undefined && said?.kind === 'ok')
     return (
       <div className="sides-card" role="group" aria-label={`${name} answers`} data-fate={fate}>

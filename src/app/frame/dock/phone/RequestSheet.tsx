@@ -1,18 +1,14 @@
-import { useRef, useState } from 'react'
 import type { Control } from '../../../../features/controls/control.ts'
 import { PopoverDialog } from '../../../../ui/controls/Popover.tsx'
 import { ControlRow } from '../../../../ui/controls/row/ControlRow.tsx'
 import { type Row, RowContext } from '../../../../ui/controls/row/row-context.ts'
+import { QuietButton } from '../../../../ui/controls/buttons.tsx'
+import { usePopoverButton } from '../../controls/closing.tsx'
 import './request-sheet.css'
 
 /** A button that shows what *Write* will send. It opens the whole request slot, until a request is sent. */
 export function RequestSheet({ controls, row }: { controls: readonly Control[]; row: Row }) {
-  const [isOpen, setOpen] = useState(false)
-  const opener = useRef<HTMLButtonElement>(null)
-  const close = (returnsFocus: boolean) => {
-    setOpen(false)
-    if (returnsFocus) opener.current?.focus()
-  }
+  const { isOpen, close, button } = usePopoverButton()
   const press = (id: string) => {
     row.press(id)
     if (controls.some((one) => one.id === id)) close(true)
@@ -23,18 +19,13 @@ export function RequestSheet({ controls, row }: { controls: readonly Control[]; 
   const isWrong = controls.some((one) => one.type === 'field' && one.problem)
   return (
     <div className="request-opener">
-      <button
-        ref={opener}
-        type="button"
-        className="button quiet"
+      <QuietButton
         aria-label={`${asker} ${subject}: ${isWrong ? 'correct' : 'change'} the request`}
-        aria-haspopup="dialog"
-        aria-expanded={isOpen}
         data-wrong={isWrong || undefined}
-        onClick={() => setOpen(!isOpen)}
+        {...button}
       >
         <span>{first}</span> <small>{isWrong ? 'Fix it' : isPair ? `= ${second}` : asker}</small>
-      </button>
+      </QuietButton>
       {isOpen && (
         <PopoverDialog label="The request" className="request-sheet" takesKeys onClose={close}>
           <div className="dock-bar">

@@ -1,24 +1,18 @@
 import { ticks } from 'd3'
-import { type PointerEvent, useLayoutEffect, useRef } from 'react'
+import { type PointerEvent, useRef } from 'react'
 import { clipBar, rowPacker } from '../../../../base/space-time/bars.ts'
 import { type Interval, linearScale, nearestTime } from '../../../../base/space-time/time-scale.ts'
 import { formatInstant, type Micros, MS } from '../../../../base/units.ts'
 import { useTouchDrag } from '../../../../ui/use-touch-drag.ts'
 import { useCursor } from '../../../frame/controls/use-cursor.ts'
-import { cursor } from '../../../core/time/playback.ts'
 import type { FaultSpan } from './faults.ts'
 import { percent } from './use-span.ts'
+import type { Cursor } from '../../../../ui/lab-view.ts'
+
+type AxisProps = { span: Interval; timed: boolean; onSeek: ((at: Micros) => void) | null }
 
 /** The axis of time or event order. With `onSeek`, the user can seek on it. */
-export function HistoryAxis({
-  span,
-  timed,
-  onSeek,
-}: {
-  span: Interval
-  timed: boolean
-  onSeek: ((at: Micros) => void) | null
-}) {
+export function HistoryAxis({ span, timed, onSeek }: AxisProps) {
   const axis = useRef<HTMLDivElement>(null)
   useTouchDrag(axis)
   const seek = (event: PointerEvent) => {
@@ -82,7 +76,7 @@ export function HistoryFaults({ faults, span, end }: { faults: readonly FaultSpa
 }
 
 /** Marks the current moment. Updated every frame, bypassing React. */
-export function HistoryCursor({ span }: { span: Interval }) {
+export function HistoryCursor({ cursor, span }: { cursor: Cursor; span: Interval }) {
   const line = useRef<HTMLDivElement>(null)
   const draw = (now: Micros): void => {
     if (line.current === null) return
@@ -91,7 +85,5 @@ export function HistoryCursor({ span }: { span: Interval }) {
     line.current.hidden = place < 0 || place > 100
   }
   useCursor(cursor, draw)
-  // The cursor stands still and the view moves below it.
-  useLayoutEffect(() => draw(cursor.now()))
   return <div ref={line} className="history-cursor" aria-hidden="true" />
 }

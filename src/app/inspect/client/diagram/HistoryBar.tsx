@@ -4,6 +4,9 @@ import { formatInstant, type Micros } from '../../../../base/units.ts'
 import { withoutServer } from '../../../../ui/lanes/geometry/marks.ts'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
 import type { Bar } from './track.ts'
+import { percent } from './use-span.ts'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
+import type { Pile } from './piles.ts'
 
 /** The checker's verdict on an operation: its linearization point and rank, or that it has none. */
 export interface Mark {
@@ -12,27 +15,28 @@ export interface Mark {
   stuck: boolean
 }
 
-interface BarProps {
-  bar: Bar
-  row: number
-  /** In per cent of the view; what is beyond it is cut off. */
-  left: number
-  right: number
-  /** The view's width, at the usual size of text. */
-  pixels: number
-  mark: Mark | undefined
-  pointed: boolean
-  toPercent(at: Micros): number
+export interface BarHandlers {
   onChoose(bar: Bar): void
   onWalk(from: Bar, by: number): Bar | null
   onSeek: ((at: Micros) => void) | null
 }
 
+interface BarProps extends BarHandlers {
+  /** A pile of one operation. */
+  pile: Pile
+  span: Interval
+  /** The view's width, at the usual size of text. */
+  pixels: number
+  mark: Mark | undefined
+  pointed: boolean
+}
+
 /** One operation. Arrows walk from one to the next in order of asking; Enter goes to where it was asked. */
 export const HistoryBar = memo(function HistoryBar(props: BarProps) {
-  const { bar, row, left, right, mark, pointed, toPercent, onChoose, onWalk, onSeek } = props
+  const { pile, span, mark, pointed, onChoose, onWalk, onSeek } = props
+  const { first: bar, row, left, right } = pile
   const { x: from, width } = clipBar(left, right, 0.8, -1, 101)
-  const point = mark?.point === null || mark === undefined ? null : toPercent(mark.point)
+  const point = mark?.point === null || mark === undefined ? null : percent(mark.point, span)
   const { text, side } = labelOf(bar, from, width, props.pixels, pointed)
   const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>) => {
     const by = STEPS[event.key]

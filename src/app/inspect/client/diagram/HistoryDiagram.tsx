@@ -1,7 +1,6 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { formatDuration, formatInstant, type Micros } from '../../../../base/units.ts'
-import { Icon } from '../../../../ui/icons.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
 import type { FaultSpan } from './faults.ts'
 import { HistoryAxis, HistoryCursor, HistoryFaults } from './HistoryAxis.tsx'
@@ -12,29 +11,37 @@ import { TrackRow } from './TrackRow.tsx'
 import { useMarks } from './use-marks.ts'
 import { useSpan } from './use-span.ts'
 import { useWalk } from './use-walk.ts'
+import { IconButton, QuietButton } from '../../../../ui/controls/buttons.tsx'
+import { actions } from '../../../core/actions.ts'
+import { cursor } from '../../../core/time/playback.ts'
 
-interface DiagramProps {
+export interface HistoryProps {
   told: DrawnHistory
+  /** Whether the axis is time, and not the mere order of events. */
+  timed: boolean
+  /** The current moment of a run. A click then moves that run. A file has neither this nor the next two. */
+  at?: Micros
+  clients?: readonly string[]
+  faults?: readonly FaultSpan[]
+}
+
+interface DiagramProps extends HistoryProps {
   judged: Judged | null
-  clients: readonly string[]
-  /** The current moment, or null if there is none. */
-  at: Micros | null
-  faults: readonly FaultSpan[]
-  ordered: boolean
-  onOrder(ordered: boolean): void
   /** Ids of the operations to highlight. */
   pointed: readonly string[]
   /** Whether the panel scrolls to them. */
   scrolls: boolean
-  onSeek: ((at: Micros) => void) | null
-  /** Whether the axis is time, and not the mere order of events. */
-  timed: boolean
 }
 
 /** A bar from call to return for each operation, a track for each client, on the run's own time axis with its faults. */
 export function HistoryDiagram(props: DiagramProps) {
-  const { told, judged, clients, at, faults, ordered, onOrder, pointed, onSeek, timed } = props
-  const all = useMemo(() => tracks(told.bars, clients).filter(({ bars }) => bars.length > 0), [told.bars, clients])
+  const { told, judged, clients, at = null, faults = [], pointed, timed } = props
+  const [ordered, onOrder] = useState(false)
+  const onSeek = at === null ? null : actions.seek
+  const all = useMemo(
+    () => tracks(told.bars, clients ?? []).filter(({ bars }) => bars.length > 0),
+    [told.bars, clients],
+  )
   const end = useMemo(
     () => told.bars.reduce((most, { call, end: to }) => Math.max(most, call, to ?? 0), at ?? 0),
     [told.bars, at],
@@ -71,20 +78,14 @@ export function HistoryDiagram(props: DiagramProps) {
         {all.map((track) => (
           <TrackRow
             key={track.client}
-            track={track}
-            at={at}
-            span={span}
-            marks={marks}
-            pointed={pointed}
+            {...{ track, at, span, marks, pointed, timed, onSeek }}
             waits={all.length > MANY_TRACKS && !wanted.has(track.client)}
-            timed={timed}
             onChoose={setChosen}
             onWalk={walk}
             onOpen={({ first, last }) => around(first.call, last.end ?? last.call, 1.1)}
-            onSeek={onSeek}
           />
         ))}
-        {at !== null && <HistoryCursor span={span} />}
+        {at !== null && <HistoryCursor cursor={cursor} span={span} />}
       </div>
       <Detail bar={chosen ?? stuck} marks={marks} timed={timed} />
     </div>
@@ -126,10 +127,10 @@ function useScrolledTo(pointed: readonly string[], scrolls: boolean) {
 const viewText = ({ from, to }: Interval, timed: boolean): string =>
   timed ? `${formatDuration(Math.round(to - from))} in view` : 'in order of events'
 
-interface ToolsProps extends Pick<DiagramProps, 'told' | 'ordered' | 'onOrder'> {
-  zoom(factor: number): void
-  shift(share: number): void
-  whole(): void
+interface ToolsProps extends Pick<ReturnType<typeof useSpan>, 'zoom' | 'shift' | 'whole'> {
+  told: DrawnHistory
+  ordered: boolean
+  onOrder(ordered: boolean): void
 }
 
 function HistoryTools({ told, ordered, onOrder, zoom, shift, whole }: ToolsProps) {
@@ -142,30 +143,14 @@ function HistoryTools({ told, ordered, onOrder, zoom, shift, whole }: ToolsProps
           <label htmlFor={id}>Show an order</label>
         </>
       )}
-      <Tool name="Earlier" icon="chevronLeft" onClick={() => shift(-0.5)} />
-      <Tool name="Later" icon="chevronRight" onClick={() => shift(0.5)} />
-      <Tool name="Zoom out" icon="minus" onClick={() => zoom(2)} />
-      <Tool name="Zoom in" icon="plus" onClick={() => zoom(0.5)} />
-      <button type="button" className="history-all" onClick={whole}>
+      <IconButton className="small" label="Earlier" icon="chevronLeft" onClick={() => shift(-0.5)} />
+      <IconButton className="small" label="Later" icon="chevronRight" onClick={() => shift(0.5)} />
+      <IconButton className="small" label="Zoom out" icon="minus" onClick={() => zoom(2)} />
+      <IconButton className="small" label="Zoom in" icon="plus" onClick={() => zoom(0.5)} />
+      <QuietButton className="small" onClick={whole}>
         All
-      </button>
+      </QuietButton>
     </div>
-  )
-}
-
-function Tool({
-  name,
-  icon,
-  onClick,
-}: {
-  name: string
-  icon: 'chevronLeft' | 'chevronRight' | 'plus' | 'minus'
-  onClick(): void
-}) {
-  return (
-    <button type="button" className="icon-button" aria-label={name} title={name} onClick={onClick}>
-      {icon === 'minus' ? <span aria-hidden="true">−</span> : <Icon name={icon} size={14} />}
-    </button>
   )
 }
 

@@ -1,16 +1,16 @@
-import { useMemo, useRef } from 'react'
+import { useMemo, useRef, type RefObject, useEffect, useState } from 'react'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
-import type { Micros } from '../../../../base/units.ts'
+import { type Micros, formatInstant } from '../../../../base/units.ts'
 import { useSize } from '../../../../ui/use-size.ts'
 import { useScale } from '../../../frame/controls/use-shown.ts'
-import { HistoryBar, type Mark } from './HistoryBar.tsx'
-import { HistoryPile } from './HistoryPile.tsx'
+import { type BarHandlers, HistoryBar, type Mark } from './HistoryBar.tsx'
 import { type Pile, pilesOf } from './piles.ts'
 import type { Bar, Track } from './track.ts'
-import { useNear } from './use-near.ts'
 import { percent } from './use-span.ts'
+import { clipBar } from '../../../../base/space-time/bars.ts'
+import { NUMBERS } from '../../../../ui/numbers.ts'
 
-interface RowProps {
+interface RowProps extends BarHandlers {
   track: Track
   at: Micros | null
   span: Interval
@@ -19,15 +19,11 @@ interface RowProps {
   /** Whether it is drawn only when it is scrolled to. */
   waits: boolean
   timed: boolean
-  onChoose(bar: Bar): void
-  onWalk(from: Bar, by: number): Bar | null
   onOpen(pile: Pile): void
-  onSeek: ((at: Micros) => void) | null
 }
 
 /** Renders only visible operations, so that long histories stay cheap. */
-export function TrackRow(props: RowProps) {
-  const { track, at, span, marks, pointed, waits, timed, onChoose, onWalk, onOpen, onSeek } = props
+export function TrackRow({ track, at, span, marks, pointed, waits, timed, onOpen, ...handlers }: RowProps) {
   const lane = useRef<HTMLDivElement>(null)
   const pixels = (useSize(lane)?.width ?? 0) / useScale()
   const near = useNear(lane, waits)
@@ -55,17 +51,10 @@ export function TrackRow(props: RowProps) {
           ) : (
             <HistoryBar
               key={pile.first.id}
-              bar={pile.first}
-              row={pile.row}
-              pixels={pixels}
-              left={pile.left}
-              right={pile.right}
+              {...{ pile, span, pixels }}
               mark={pile.first.place === null ? undefined : marks.get(pile.first.place)}
               pointed={pointed.includes(pile.first.id)}
-              toPercent={(moment) => percent(moment, span)}
-              onChoose={onChoose}
-              onWalk={onWalk}
-              onSeek={onSeek}
+              {...handlers}
             />
           ),
         )}
@@ -81,4 +70,41 @@ function tailsOf({ bars }: Track, span: Interval): { row: number; left: number }
     if (bar.verdict === 'open' && bar.end !== null && bar.call <= span.to && !tails.has(row))
       tails.set(row, Math.max(0, percent(bar.end, span)))
   return [...tails].map(([row, left]) => ({ row, left }))
+}
+
+/** Whether an element is in sight or near it; always, while `watched` is false. */
+function useNear(element: RefObject<HTMLElement | null>, watched: boolean): boolean {
+  const [near, setNear] = useState(false)
+  // The scroll position is outside React.
+  useEffect(() => {
+    if (!watched || element.current === null) return
+    const observer = new IntersectionObserver(([entry]) => setNear(entry?.isIntersecting === true), {
+      rootMargin: '300px',
+    })
+    observer.observe(element.current)
+    return () => observer.disconnect()
+  }, [element, watched])
+  return near || !watched
+}
+
+/** A group of operations too close together to draw separately. A click zooms in. */
+function HistoryPile({ pile, timed, onOpen }: { pile: Pile; timed: boolean; onOpen(pile: Pile): void }) {
+  const { row, first, last, count, left, right, marked } = pile
+  const { x, width } = clipBar(left, right, 1, -1, 101)
+  const stretch = timed
+    ? `from ${formatInstant(first.call)} to ${formatInstant(last.end ?? last.call)}`
+    : `from ${first.id} on`
+  return (
+    <button
+      type="button"
+      className="history-pile"
+      style={{ left: `${x}%`, width: `${width}%`, top: `calc(4px + ${row} * var(--row))` }}
+      data-stuck={marked !== null || undefined}
+      title="Look closer"
+      aria-label={`${first.client}: ${NUMBERS.format(count)} operations ${stretch}${marked === null ? '' : ', one of them marked'}. Look closer`}
+      onClick={() => onOpen(pile)}
+    >
+      <span>{NUMBERS.format(count)}</span>
+    </button>
+  )
 }

@@ -1,19 +1,12 @@
 import { useMemo } from 'react'
-import type { Interval } from '../../../../base/space-time/time-scale.ts'
-import type { Micros } from '../../../../base/units.ts'
 import { FEW } from './piles.ts'
 import type { Bar } from './track.ts'
-
-interface Look {
-  span: Interval
-  show(from: Micros, until: Micros): void
-  around(from: Micros, until: Micros, by: number): void
-}
+import type { useSpan } from './use-span.ts'
 
 /** Steps through operations in call order and scrolls each into view. A step past the end returns null. */
 export function useWalk(
   bars: readonly Bar[],
-  { span, show, around }: Look,
+  { span, show, around }: Pick<ReturnType<typeof useSpan>, 'span' | 'show' | 'around'>,
   onChoose: (bar: Bar) => void,
 ): (from: Bar, by: number) => Bar | null {
   const order = useMemo(() => bars.toSorted((x, y) => x.call - y.call), [bars])

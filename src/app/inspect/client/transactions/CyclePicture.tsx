@@ -51,11 +51,7 @@ export function CyclePicture({ edges }: { edges: Finding['edges'] }) {
 const clip = (key: string): string => (key.length > 10 ? `${key.slice(0, 9)}…` : key)
 
 /** An arrow between the edges of two nodes, curved to its left, with the label outside the curve. */
-function arrow(
-  from: Point,
-  to: Point,
-  bend: number,
-): { path: string; label: Point & { anchor: 'start' | 'middle' | 'end' } } {
+function arrow(from: Point, to: Point, bend: number) {
   const dx = to.x - from.x
   const dy = to.y - from.y
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
@@ -72,7 +68,7 @@ function arrow(
       y: middle.y - dx * out,
       anchor: side > 0.3 ? 'start' : side < -0.3 ? 'end' : 'middle',
     },
-  }
+  } as const
 }
 
 function towards(from: Point, to: Point, distance: number): Point {

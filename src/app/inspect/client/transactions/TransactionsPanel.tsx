@@ -8,7 +8,7 @@ import { FirstValue } from '../FirstValue.tsx'
 import { RUNG_WORDS } from '../level-words.ts'
 import { readHistory } from '../read-history.ts'
 import { CyclePicture } from './CyclePicture.tsx'
-import { showHistory } from '../../../core/open/open-actions.ts'
+import { FileTitle, VERDICT_SIGNS, VerdictBox } from '../verdict-parts.tsx'
 import '../level-ladder.css'
 import './transactions-panel.css'
 
@@ -27,34 +27,21 @@ export function TransactionsPanel(file: PanelProps) {
   const { verdict: word, brokenBy, why } = levels.find(({ level }) => level === 'serializable') as LevelVerdict
   const worst = findings[brokenBy ?? -1]
   const title = word === 'ok' && unordered.serializable.length > 0 ? 'No anomaly found' : TITLES[word]
+  const reason = [
+    word === 'ok' && 'No dependency that the reads show contradicts a serial order.',
+    why,
+    worst && `No serial order explains what was read: ${worst.common} (${worst.name}).`,
+  ]
   return (
     <section className="client-history" aria-label={`The transactions in ${name}`}>
-      <header className="foreign-title">
-        <div>
-          <h3>{name}</h3>
-          <p className="dim">
-            Transactions over {data === 'list-append' ? 'lists' : 'registers'}: {NUMBERS.format(counts.committed)}{' '}
-            committed, {NUMBERS.format(counts.aborted)} aborted, {NUMBERS.format(counts.unknown)} unknown.
-          </p>
-          <FirstValue initial="" hint={hint} onChange={(text) => void give(text)} />
-        </div>
-        <button type="button" className="button" onClick={() => showHistory(null)}>
-          Back to the run
-        </button>
-      </header>
-      <div className="verdict" data-verdict={word}>
-        <p className="verdict-line">
-          <span className="verdict-sign">
-            <Icon name={SIGNS[word]} />
-          </span>
-          <strong role="status">{title}</strong>
-          <span className="dim">
-            {word === 'ok' && 'No dependency that the reads show contradicts a serial order.'}
-            {why}
-            {worst !== undefined && `No serial order explains what was read: ${worst.common} (${worst.name}).`}
-          </span>
+      <FileTitle name={name}>
+        <p className="dim">
+          Transactions over {data === 'list-append' ? 'lists' : 'registers'}: {NUMBERS.format(counts.committed)}{' '}
+          committed, {NUMBERS.format(counts.aborted)} aborted, {NUMBERS.format(counts.unknown)} unknown.
         </p>
-      </div>
+        <FirstValue initial="" hint={hint} onChange={(text) => void give(text)} />
+      </FileTitle>
+      <VerdictBox verdict={word} heading={title} reason={reason} />
       {findings.map((finding) => (
         <FindingPart key={`${finding.name} ${finding.why}`} finding={finding} />
       ))}
@@ -68,7 +55,6 @@ export function TransactionsPanel(file: PanelProps) {
   )
 }
 
-const SIGNS = { ok: 'check', illegal: 'close', unknown: 'question' } as const
 const TITLES = { ok: 'Serializable', illegal: 'Not serializable', unknown: 'Undecided' } as const
 const RUNGS = { ok: 'ok', illegal: 'broken', unknown: 'open' } as const
 
@@ -104,7 +90,7 @@ function FindingPart({ finding }: { finding: Finding }) {
       {edges.length > 0 && (
         <>
           <CyclePicture edges={edges} />
-          <ol className="anomaly-proofs">
+          <ol className="anomaly-proofs plain-list">
             {edges.map((edge) => (
               <li key={`${edge.from} ${edge.to}`}>
                 <strong className="mono">
@@ -135,11 +121,13 @@ function Levels({ verdict: { levels, findings } }: { verdict: TransactionVerdict
   const reasons = new Set(levels.flatMap(({ why }) => (why === null || why === told ? [] : why)))
   return (
     <section className="ladder" aria-labelledby="isolation-title">
-      <h3 id="isolation-title">Levels of isolation that it keeps</h3>
-      <ol>
+      <h3 id="isolation-title" className="small-heading">
+        Levels of isolation that it keeps
+      </h3>
+      <ol className="plain-list">
         {levels.toReversed().map(({ level, verdict, brokenBy }) => (
           <li key={level} data-level={level} data-verdict={RUNGS[verdict]}>
-            <Icon name={SIGNS[verdict]} size={13} />
+            <Icon name={VERDICT_SIGNS[verdict]} size={13} />
             <p>
               <strong>{level.replaceAll('-', ' ')}</strong> <em>{RUNG_WORDS[RUNGS[verdict]]}</em>
               {brokenBy !== null && <span className="dim"> by {findings[brokenBy]?.common}</span>}

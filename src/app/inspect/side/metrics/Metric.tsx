@@ -15,7 +15,7 @@ interface MetricProps {
 export function Metric({ title, figure, note, children }: MetricProps) {
   const id = useId()
   return (
-    <section className="metric" aria-labelledby={id}>
+    <section className="metric section stack" aria-labelledby={id}>
       <div className="metric-head">
         <h3 id={id}>{title}</h3>
         <strong>{figure}</strong>

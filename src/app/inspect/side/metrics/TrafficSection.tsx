@@ -7,8 +7,10 @@ import { RunChart } from './RunChart.tsx'
 import { bytes, threeDigits } from './format.ts'
 import { Bars, Metric } from './Metric.tsx'
 import { type Plot } from '../../../../ui/stage/charts/Chart.tsx'
+import { Segments } from '../../../../ui/controls/Segments.tsx'
 
 type What = 'messages' | 'bytes'
+const CHOICES = (['messages', 'bytes'] as const).map((value) => ({ value, label: value }))
 
 /** This many message types get their own colour; the rest are merged. */
 const COLOURED = 7
@@ -29,19 +31,7 @@ export function TrafficSection({ metrics }: { metrics: MetricsView }) {
     >
       <Bars rows={rows} format={what === 'bytes' ? bytes : threeDigits} />
       <TrafficChart metrics={metrics} what={what} />
-      <div className="metric-switch" role="group" aria-label="What is drawn">
-        {(['messages', 'bytes'] as const).map((each) => (
-          <button
-            key={each}
-            type="button"
-            className="button small"
-            aria-pressed={what === each}
-            onClick={() => setWhat(each)}
-          >
-            {each}
-          </button>
-        ))}
-      </div>
+      <Segments label="What is drawn" options={CHOICES} value={what} onChange={(one) => setWhat(one)} />
     </Metric>
   )
 }

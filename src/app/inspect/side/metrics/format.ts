@@ -12,9 +12,7 @@ export function bytes(n: number): string {
   return n >= 1_000 ? `${threeDigits(n / 1_000)} kB` : `${threeDigits(n)} B`
 }
 
-export function percent(share: number): string {
-  return `${threeDigits(share * 100)} %`
-}
+export const percent = (share: number): string => `${threeDigits(share * 100)} %`
 
 /** `0`, `0.25`, `8.4`, `212`, `12,400`. */
 export function threeDigits(x: number): string {
@@ -23,18 +21,13 @@ export function threeDigits(x: number): string {
   return String(Number(x.toFixed(digits)))
 }
 
-/** A figure's value with its unit. */
-export function valueText(value: number, unit: RunMetric['unit']): string {
-  switch (unit) {
-    case 'duration':
-      return duration(value)
-    case 'bytes':
-      return `${bytes(value)}/s`
-    case 'rate':
-      return `${threeDigits(value)}/s`
-    case 'share':
-      return percent(value)
-    case 'count':
-      return threeDigits(value)
-  }
+const FORMATS: Record<RunMetric['unit'], (value: number) => string> = {
+  duration,
+  bytes: (value) => `${bytes(value)}/s`,
+  rate: (value) => `${threeDigits(value)}/s`,
+  share: percent,
+  count: threeDigits,
 }
+
+/** A figure's value with its unit. */
+export const valueText = (value: number, unit: RunMetric['unit']): string => FORMATS[unit](value)

@@ -91,18 +91,10 @@ const Heads = ({ question, dots, compare }: Parameters<typeof Legend>[0]) => (
   </div>
 )
 
+type FigureProps = { chart: Chart; row: PlannedRow; summary: RowSummary; dots: readonly Dot[] }
+
 /** A row's main figure. Its menu has typical runs, for the keyboard and for touch. */
-function Figure({
-  chart,
-  row,
-  summary,
-  dots,
-}: {
-  chart: Chart
-  row: PlannedRow
-  summary: RowSummary
-  dots: readonly Dot[]
-}) {
+function Figure({ chart, row, summary, dots }: FigureProps) {
   const { open, close, button } = useMenuButton()
   const { question } = chart.plan
   const failures = failuresIn(question, dots).filter(({ kind }) => kind !== question.id)
@@ -149,15 +141,9 @@ function Figure({
   )
 }
 
-function Costs({
-  question,
-  own,
-  all,
-}: {
-  question: Question
-  own: RowSummary | null | undefined
-  all: readonly (RowSummary | null)[]
-}) {
+type CostsProps = { question: Question; own: RowSummary | null | undefined; all: readonly (RowSummary | null)[] }
+
+function Costs({ question, own, all }: CostsProps) {
   const most = max(all.flatMap((summary) => summary?.costs.map(Number) ?? [])) || 1
   return question.costs.map(({ id, label, unit, isPart }, i) => (
     <p key={id} className="survey-cost" style={{ gridColumn: 4 + i }}>

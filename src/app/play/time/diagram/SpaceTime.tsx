@@ -11,12 +11,12 @@ import { useStore } from '../../../core/store.ts'
 import { cursor } from '../../../core/time/playback.ts'
 import { useMove } from '../../../inspect/move/move-controller.ts'
 import { useDiagramView } from './diagram-view.ts'
-import { overviewFeed } from './overview-feed.ts'
 import { isWalkKey, keyTarget, windowKey } from '../../../frame/dock/space-time-keys.ts'
 import { split } from './space-time-known.ts'
-import { namesOf } from './space-time-names.ts'
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx'
 import { useSpaceTime } from './use-space-time.ts'
+import { useOverview } from './overview-feed.ts'
+import type { ProcessId } from '../../../../kernel/types.ts'
 
 /** A narrower diagram has no room for a long sentence. */
 const NARROW = 600
@@ -91,7 +91,7 @@ interface Noted {
 
 /** The note shown when messages are aggregated. Null if each is drawn. */
 function noteText(window: Interval, { dense, isCrowd, hidden, width }: Noted): string | null {
-  const overview = overviewFeed.known()
+  const overview = useOverview.getState()
   if (overview === null || !(dense || isCrowd)) return null
   const sent = count(sentIn(overview.counts, window, hidden))
   const added = `${sent} messages, added up in columns of ${roughly(overview.counts.column)}`
@@ -99,3 +99,24 @@ function noteText(window: Interval, { dense, isCrowd, hidden, width }: Noted): s
   const zoom = dense && !isCrowd ? '. Zoom in to see each' : ''
   return `${added}${zoom}${overview.forgotten > window.from ? '. The earliest faults are no longer known' : ''}`
 }
+
+type Processes = readonly { id: ProcessId; beside: ProcessId | null }[]
+
+/** The names of all servers or all clients, joined into one string so that they compare by value. */
+function namesOf(processes: Processes | undefined, clients: boolean): string {
+  if (processes === undefined) return ''
+  const known = clients ? clientNames : serverNames
+  let names = known.get(processes)
+  if (names === undefined) {
+    names = processes
+      .filter(({ beside }) => (beside !== null) === clients)
+      .map(({ id }) => id)
+      .join(' ')
+    known.set(processes, names)
+  }
+  return names
+}
+
+/** Cached, because many frames share one large process list. */
+const clientNames = new WeakMap<Processes, string>()
+const serverNames = new WeakMap<Processes, string>()

@@ -1,4 +1,5 @@
-import { type Ref, type RefObject, useMemo, useState, useSyncExternalStore } from 'react'
+import { type Ref, type RefObject, useMemo, useState } from 'react'
+import { useStore as useStoreOf } from 'zustand'
 import { createPortal } from 'react-dom'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Hop } from '../../../../features/narration/explain.ts'
@@ -16,11 +17,11 @@ import { withPageText } from '../../../core/names.ts'
 import { useMove } from '../../../inspect/move/move-controller.ts'
 import { useActionHandles } from '../../../inspect/move/use-action-handles.ts'
 import { SpaceTimeHandles } from './SpaceTimeHandles.tsx'
-import { overviewFeed } from './overview-feed.ts'
 import type { LaneFeed } from './space-time-feed.ts'
 import { lanesOf, split } from './space-time-known.ts'
 import { useScale } from '../../../frame/controls/use-shown.ts'
-import { useSlowly } from '../../../frame/controls/use-throttled.ts'
+import { storiesOf, useReadable, useSlowly } from '../../../frame/controls/use-throttled.ts'
+import { useOverview } from './overview-feed.ts'
 
 const READ_MS = 60
 const EVENTS_MS = 200
@@ -55,8 +56,8 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const size = useScale()
   const isAdded = dense || split(servers).length > MOST_LANES
   const room = Math.max(0, drawn.room - (isAdded ? NOTE * size : 0))
-  const detail = useSyncExternalStore(feed.subscribe, feed.known)
-  const overview = useSyncExternalStore(overviewFeed.subscribe, overviewFeed.known)
+  const detail = useStoreOf(feed.known)
+  const overview = useOverview()
   const own = lanesOf(detail.lanes, overview, dense)
   const picture = useMove((s) => (s.picture !== null && 'lanes' in s.picture && !isAdded ? s.picture : null))
   const lanes = picture?.lanes ?? own
@@ -75,7 +76,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
     [servers, selected, active, hidden, room, size],
   )
   const past = useWhy(({ answer }) => (answer === null || typeof answer === 'string' ? NO_HOPS : answer.chain.hops))
-  const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? EVENTS_MS : 0)
+  const stories = useReadable(storiesOf, EVENTS_MS)
   const events = useMemo(() => (picture?.lines.map(withPageText) ?? stories).filter(isMarked), [picture, stories])
   // Omit the counts if all messages are drawn as lines.
   const counted = dense || rows.rest !== null ? overview : null
@@ -92,15 +93,8 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
 }
 
 /** Messages under way change with every frame; nothing else of the diagram does. */
-function LiveDiagram({
-  feed,
-  diagram,
-  isStill,
-}: {
-  feed: LaneFeed
-  diagram: Omit<LaneDiagramProps, 'flying'>
-  isStill: boolean
-}) {
+function LiveDiagram(props: { feed: LaneFeed; diagram: Omit<LaneDiagramProps, 'flying'>; isStill: boolean }) {
+  const { feed, diagram, isStill } = props
   const { dense, lanes } = diagram
   const frame = useSlowly(dense || isStill ? nothing : frameOf, READ_MS)
   const flying = useMemo(
@@ -113,7 +107,6 @@ function LiveDiagram({
 }
 
 const frameOf = ({ frame }: PageState): PageState['frame'] => frame
-const storiesOf = ({ stories }: PageState) => stories
 const nothing = (): null => null
 
 function rowsOf(

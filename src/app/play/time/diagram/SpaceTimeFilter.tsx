@@ -1,10 +1,10 @@
 import { who } from '../../../../base/names.ts'
-import { useSyncExternalStore } from 'react'
 import { PopoverDialog, type PopoverDialogProps } from '../../../../ui/controls/Popover.tsx'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
 import { useStore } from '../../../core/store.ts'
 import { hide, hideNothing, useDiagramView } from './diagram-view.ts'
-import { overviewFeed } from './overview-feed.ts'
+import { QuietButton } from '../../../../ui/controls/buttons.tsx'
+import { useOverview } from './overview-feed.ts'
 import '../../jump/jump.css'
 import './space-time-filter.css'
 
@@ -24,9 +24,9 @@ export function SpaceTimeFilter({ onClose }: Pick<PopoverDialogProps, 'onClose'>
         hidden={hidden.processes}
         none="With so many servers there is one lane for all; select a server to see its own."
       />
-      <button type="button" className="button quiet small" onClick={hideNothing}>
+      <QuietButton className="small" onClick={hideNothing}>
         Show all
-      </button>
+      </QuietButton>
     </PopoverDialog>
   )
 }
@@ -41,7 +41,7 @@ function Boxes(props: {
   const { title, what, names, hidden, none } = props
   return (
     <fieldset>
-      <legend>{title}</legend>
+      <legend className="small-print">{title}</legend>
       {names.length === 0 && <p className="dim">{none}</p>}
       {names.map((name) => (
         <label key={name}>
@@ -60,6 +60,6 @@ function Boxes(props: {
 /** The types of message that were sent around the window, and those that are hidden. */
 function useKinds(): readonly string[] {
   const hidden = useDiagramView((s) => s.hidden.kinds)
-  const rows = useSyncExternalStore(overviewFeed.subscribe, overviewFeed.known)?.counts.rows ?? []
+  const rows = useOverview()?.counts.rows ?? []
   return [...new Set([...rows.map(({ type }) => type), ...hidden])].toSorted()
 }

@@ -1,15 +1,15 @@
-import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import { type Interval, linearScale, timeAt, xOf } from '../../../../base/space-time/time-scale.ts'
 import { arrivalHandle, type Handle } from '../../../../features/move/handle.ts'
 import type { LaneMessage } from '../../../../features/narration/lanes.ts'
 import type { Rows } from '../../../../ui/lanes/geometry/rows.ts'
 import { useStore } from '../../../core/store.ts'
-import { onDiagramWindow } from '../../../frame/dock/shown-window.ts'
 import { Handles } from '../../../inspect/move/Handles.tsx'
 import { useMove } from '../../../inspect/move/move-controller.ts'
 import { OutcomeStrip } from '../../../inspect/move/OutcomeStrip.tsx'
 import type { Track } from '../../../inspect/move/track.ts'
 import { useDiagramView } from './diagram-view.ts'
+import { useDiagramWindow } from '../../../frame/dock/shown-window.ts'
 
 interface SpaceTimeHandlesProps {
   actions: readonly Handle[]
@@ -29,8 +29,7 @@ const NAMES = 32
 /** The handles and the strip of *Timeline*. The diagram is a slider itself, so they lie beside it in the page. */
 export function SpaceTimeHandles({ actions, messages, rows, width, plot }: SpaceTimeHandlesProps) {
   const layer = useRef<HTMLDivElement>(null)
-  const [window, setWindow] = useState<Interval>({ from: 0, to: 0 })
-  useEffect(() => onDiagramWindow(setWindow), [])
+  const window = useDiagramWindow()
   const isPlaying = useStore((s) => s.playing)
   const track = useMemo(() => trackOf(window, width, rows), [window, width, rows])
   const drawn = isPlaying ? [] : drawnIn(messages, window)

@@ -1,10 +1,11 @@
-import { useEffect, useRef, useState } from 'react'
 import { onDemand } from '../../../../ui/later.ts'
 import { roughly } from '../../../../ui/lanes/roughly.ts'
 import { useStore } from '../../../core/store.ts'
-import { onDiagramWindow } from '../../../frame/dock/shown-window.ts'
 import { follow, isClosest, isWidest, panBy, showWhole, useDiagramView, zoomBy } from './diagram-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
+import { QuietButton } from '../../../../ui/controls/buttons.tsx'
+import { useDiagramWindow } from '../../../frame/dock/shown-window.ts'
+import { usePopoverButton } from '../../../frame/controls/closing.tsx'
 
 const FilterPanel = onDemand(async () => (await import('./SpaceTimeFilter.tsx')).SpaceTimeFilter)
 
@@ -15,8 +16,7 @@ export function SpaceTimeZoom() {
   // The whole run may have become longer.
   const widest = useStore(() => isWidest(view, speed))
   // A handle may hold the window at another length than the zoom's.
-  const [span, setSpan] = useState(0)
-  useEffect(() => onDiagramWindow(({ from, to }) => setSpan(Math.round(to - from))), [])
+  const span = useDiagramWindow(({ from, to }) => Math.round(to - from))
   return (
     <div className="zoom" role="group" aria-label="Time shown in the diagram" data-pinned={view.pinned || undefined}>
       {view.pinned && (
@@ -29,7 +29,7 @@ export function SpaceTimeZoom() {
         </Tool>
       )}
       <Filter />
-      <Button
+      <SignButton
         className="zoom-whole"
         label="Show the whole run"
         title="The whole run (0 in the diagram)"
@@ -40,7 +40,7 @@ export function SpaceTimeZoom() {
           follow()
         }}
       />
-      <Button
+      <SignButton
         label="Show more time"
         title="More time (wheel, or − in the diagram)"
         sign="M3.5 8h9"
@@ -48,7 +48,7 @@ export function SpaceTimeZoom() {
         onClick={() => zoomBy(2)}
       />
       <output title="Simulated time from edge to edge of the diagram">{roughly(span)}</output>
-      <Button
+      <SignButton
         label="Show less time"
         title="Less time (wheel, or + in the diagram)"
         sign="M3.5 8h9M8 3.5v9"
@@ -64,18 +64,16 @@ export function SpaceTimeZoom() {
 function Along() {
   return (
     <span className="zoom-along">
-      <Button
+      <SignButton
         label="Show what was before"
         title="Scroll back (Shift Page ↓ in the diagram)"
         sign="M7.5 4 3.5 8l4 4M12.5 4l-4 4 4 4"
-        disabled={null}
         onClick={() => panBy(-0.5)}
       />
-      <Button
+      <SignButton
         label="Show what comes after"
         title="Scroll forward (Shift Page ↑ in the diagram)"
         sign="M3.5 4l4 4-4 4M8.5 4l4 4-4 4"
-        disabled={null}
         onClick={() => panBy(0.5)}
       />
     </span>
@@ -84,28 +82,14 @@ function Along() {
 
 /** Opens the diagram's filter. */
 function Filter() {
-  const [open, setOpen] = useState(false)
-  const opener = useRef<HTMLSpanElement>(null)
+  const { isOpen, close, button } = usePopoverButton()
   const left = useDiagramView(({ hidden }) => hidden.kinds.size + hidden.processes.size)
   return (
-    <span ref={opener} className="jump-place">
-      <Tool
-        className="button quiet small"
-        title="Choose what the diagram draws: servers, kinds of messages"
-        popup="dialog"
-        expanded={open}
-        onClick={() => setOpen(!open)}
-      >
+    <span className="jump-place">
+      <QuietButton className="small" title="Choose what the diagram draws: servers, kinds of messages" {...button}>
         {left === 0 ? 'Filter' : `Filter: ${left} hidden`}
-      </Tool>
-      {open && (
-        <FilterPanel
-          onClose={(back) => {
-            setOpen(false)
-            if (back) opener.current?.querySelector('button')?.focus()
-          }}
-        />
-      )}
+      </QuietButton>
+      {isOpen && <FilterPanel onClose={close} />}
     </span>
   )
 }
@@ -115,23 +99,15 @@ interface ButtonProps {
   title: string
   sign: string
   className?: string
-  disabled: string | null
+  disabled?: string | null
   onClick(): void
 }
 
-function Button({ sign, className = '', ...tool }: ButtonProps) {
+function SignButton({ sign, className = '', ...tool }: ButtonProps) {
   return (
     <Tool className={`icon-button small quiet ${className}`} {...tool}>
-      <svg
-        width="14"
-        height="14"
-        viewBox="0 0 16 16"
-        aria-hidden="true"
-        fill="none"
-        stroke="currentColor"
-        strokeWidth="1.7"
-      >
-        <path d={sign} strokeLinecap="round" strokeLinejoin="round" />
+      <svg className="zoom-sign" viewBox="0 0 16 16" aria-hidden="true">
+        <path d={sign} />
       </svg>
     </Tool>
   )

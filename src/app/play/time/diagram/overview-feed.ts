@@ -1,3 +1,4 @@
+import { create } from 'zustand'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { Overview } from '../../../../features/narration/lanes.ts'
@@ -10,9 +11,10 @@ const PERIOD_MS = 250
 /** Minimum column width, in pixels. */
 const COLUMN = 2
 
+export const useOverview = create<Overview | null>()(() => null)
+
 /** Fetches the binned overview around the diagram's window at any zoom, one request at a time. */
 class OverviewFeed {
-  #known: Overview | null = null
   /** The last request's interval, and how far the run had got then. */
   #asked: (Interval & { reached: Micros; generation: number }) | null = null
   #asking = false
@@ -20,13 +22,6 @@ class OverviewFeed {
   /** Cancels the scheduled request. */
   #due: (() => void) | null = null
   #wanted: Interval & { width: number } = { from: 0, to: 0, width: 0 }
-  readonly #listeners = new Set<() => void>()
-
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener)
-    return () => this.#listeners.delete(listener)
-  }
-  readonly known = (): Overview | null => this.#known
 
   /** Subscribes to the current run. Returns an unsubscribe function. */
   start(): () => void {
@@ -76,9 +71,8 @@ class OverviewFeed {
   }
 
   #show(overview: Overview | null): void {
-    this.#known = overview
     if (overview === null) this.#asked = null
-    for (const listener of this.#listeners) listener()
+    useOverview.setState(overview, true)
   }
 }
 

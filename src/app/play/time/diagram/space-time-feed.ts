@@ -1,3 +1,4 @@
+import { create } from 'zustand'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { MS, SECOND, type Micros } from '../../../../base/units.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
@@ -34,7 +35,7 @@ export interface Known {
  * that the engine answers quickly. A fork discards the data after it.
  */
 export class LaneFeed {
-  #known: Known = { lanes: null, crowded: false }
+  readonly known = create<Known>()(() => ({ lanes: null, crowded: false }))
   /** The data is outdated but stays visible until the first reply. */
   #stale = false
   #wanted: Interval = { from: 0, to: 0 }
@@ -52,13 +53,10 @@ export class LaneFeed {
   #flying = new Map<string, LaneMessage>()
   /** Ids of messages whose end is known. */
   #ended: ReadonlySet<string> = new Set()
-  readonly #listeners = new Set<() => void>()
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener)
-    return () => this.#listeners.delete(listener)
+  get #lanes(): Lanes | null {
+    return this.known.getState().lanes
   }
-  readonly known = (): Known => this.#known
 
   /** Subscribes to the current run. Returns an unsubscribe function. */
   start(): () => void {
@@ -111,7 +109,7 @@ export class LaneFeed {
     this.#epoch++
     this.#asking = false
     this.#flying.clear()
-    const { lanes } = this.#known
+    const lanes = this.#lanes
     if (state.frame === null) this.#show(null)
     else if (lanes !== null && state.reached > lanes.from) this.#show(until(lanes, state.reached - 1))
     else this.#stale = true
@@ -121,7 +119,7 @@ export class LaneFeed {
   #ask(now = false): void {
     const { frame, playing } = useStore.getState()
     if (this.#asking || frame === null || this.#only === '') return
-    const lanes = this.#stale ? null : this.#known.lanes
+    const lanes = this.#stale ? null : this.#lanes
     const next = nextAsk(lanes, this.#wanted, this.#most)
     if (next === null) return
     const isNews = lanes !== null && next.from === lanes.to
@@ -148,13 +146,13 @@ export class LaneFeed {
     if (took > 2 * ANSWER_MS) this.#most = Math.max(50 * MS, length / 2)
     else if (took < ANSWER_MS && length >= this.#most) this.#most *= 2
     if (answer.type !== 'lanes') return
-    const before = this.#known.lanes?.to
+    const before = this.#lanes?.to
     this.#take(answer.lanes)
-    if (this.#known.lanes?.to !== before || answer.lanes.from < interval.to) this.#ask()
+    if (this.#lanes?.to !== before || answer.lanes.from < interval.to) this.#ask()
   }
 
   #take(news: Lanes): void {
-    const { lanes } = this.#known
+    const lanes = this.#lanes
     const old = this.#stale ? null : lanes
     this.#stale = false
     const isApart = old !== null && (news.to < old.from - 1 || news.from > old.to + 1)
@@ -169,8 +167,7 @@ export class LaneFeed {
     const crowded = lanes !== null && (lanes.truncated || lanes.messages.length > MOST_MESSAGES)
     const bare = lanes !== null && (crowded || !this.#keepsMessages())
     this.#ended = new Set(lanes?.messages.filter(({ fate }) => fate !== 'flying').map(({ id }) => id))
-    this.#known = { lanes: bare ? { ...lanes, messages: [] } : lanes, crowded }
-    for (const listener of this.#listeners) listener()
+    this.known.setState({ lanes: bare ? { ...lanes, messages: [] } : lanes, crowded })
   }
 
   #keepsMessages(): boolean {

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { type RefObject, useEffect, useState } from 'react'
 import { type Interval, zoomed } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
@@ -10,6 +10,7 @@ import { letGo } from '../../../inspect/move/move-controller.ts'
 import { follow, shownSpan, showWhole, useDiagramView, zoomBy } from './diagram-view.ts'
 import type { WindowKey } from '../../../frame/dock/space-time-keys.ts'
 import { contains } from './space-time-window.ts'
+import { flushSeek, seekSoon } from '../../../frame/dock/seek-soon.ts'
 
 /**
  * Stable pointer and key handlers for the diagram. `visible` is the window, `held` is true while the
@@ -20,22 +21,13 @@ export function useSpaceTimeGestures(
   held: RefObject<boolean>,
   drawing: RefObject<(now: Micros) => void>,
 ) {
-  const seekTo = useRef<Micros | null>(null)
-  const seekNow = () => {
-    const to = seekTo.current
-    seekTo.current = null
-    if (to !== null) actions.seek(to)
-  }
   const [gestures] = useState(() => ({
-    onSeek(at: Micros) {
-      if (seekTo.current === null) requestAnimationFrame(seekNow)
-      seekTo.current = at
-    },
+    onSeek: seekSoon,
     onSelect: (id: ProcessId) => actions.select(id),
     onHold(now: boolean) {
       held.current = now
       // Flush the pending seek, so that it precedes the next action, such as Play.
-      if (!now) seekNow()
+      if (!now) flushSeek()
     },
     onPan(by: Micros) {
       letGo('timeline')

@@ -12,7 +12,7 @@ import { useCursor } from '../../../frame/controls/use-cursor.ts'
 import { letGo, useMove } from '../../../inspect/move/move-controller.ts'
 import { useSpeaking } from '../use-speaking.ts'
 import { shownSpan, useDiagramView } from './diagram-view.ts'
-import { overviewFeed } from './overview-feed.ts'
+import { overviewFeed, useOverview } from './overview-feed.ts'
 import { setDiagramWindow } from '../../../frame/dock/shown-window.ts'
 import { LaneFeed, WIDEST_WITH_MESSAGES } from './space-time-feed.ts'
 import { lanesOf } from './space-time-known.ts'
@@ -47,7 +47,7 @@ export function useSpaceTime(root: RefObject<HTMLDivElement | null>, options: Op
   const scale = useMemo(() => ({ ...view, k: Math.max(1, width) / span }), [view, width, span])
   const speed = useStore((s) => s.speed)
 
-  const marks = () => lanesOf(feed.known().lanes, overviewFeed.known(), dense)?.marks ?? NO_MARKS
+  const marks = () => lanesOf(feed.known.getState().lanes, useOverview.getState(), dense)?.marks ?? NO_MARKS
   const speak = useSpeaking(root, marks)
   const draw = (now: Micros) => {
     const { playing, reached, frame } = useStore.getState()
@@ -91,14 +91,14 @@ function useFeeds(drawing: RefObject<(now: Micros) => void>, { width, hidden, se
   useEffect(() => feed.start(), [feed])
   useEffect(() => overviewFeed.start(), [])
   // New data affects the next request and whether messages are aggregated. Playback rechecks on every frame.
-  useEffect(() => feed.subscribe(() => redrawIfPaused(drawing.current)), [feed, drawing])
-  useEffect(() => overviewFeed.subscribe(() => redrawIfPaused(drawing.current)), [drawing])
+  useEffect(() => feed.known.subscribe(() => redrawIfPaused(drawing.current)), [feed, drawing])
+  useEffect(() => useOverview.subscribe(() => redrawIfPaused(drawing.current)), [drawing])
 
   /** Requests the overview for the window, and the details if they are sparse enough to draw. */
   const request = (window: Interval, length: Micros, reached: Micros) => {
     overviewFeed.want(window, width)
-    const overview = overviewFeed.known()
-    const detail = feed.known()
+    const overview = useOverview.getState()
+    const detail = feed.known.getState()
     const sent = overview === null ? 0 : sentIn(overview.counts, window, hidden)
     const drawn = serverCount > MOST_LANES ? (2 * sent) / serverCount : sent
     const tooMany = length > WIDEST_WITH_MESSAGES || drawn > (dense ? FEW_ENOUGH : TOO_DENSE)

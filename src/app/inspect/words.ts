@@ -1,5 +1,5 @@
-import { startsWithName } from '../../../base/names.ts'
-import { NUMBERS } from '../../../ui/numbers.ts'
+import { startsWithName } from '../../base/names.ts'
+import { NUMBERS } from '../../ui/numbers.ts'
 
 export const counted = (count: number, what: string): string =>
   `${NUMBERS.format(count)} ${what}${count === 1 ? '' : 's'}`
