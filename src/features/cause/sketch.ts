@@ -87,7 +87,7 @@ export interface LaneLook {
   role?: string
 }
 
-type Nothing = false | '' | null | undefined
+type Nothing = false | null | undefined
 
 export interface MarkLook {
   /** Defaults to the event's process. */
