@@ -7,15 +7,27 @@ export { barOn, pointedPath, rowPacker } from '../base/space-time/bars.ts'
 export { spacedOut } from '../base/space-time/labels.ts'
 export { spreadLanes, spreadLines } from '../base/space-time/lanes.ts'
 export { AskWhy } from './ask-why.ts'
+export { slider } from './arrow-keys.ts'
 export { useAssigned } from './assigned.ts'
 export { Facts } from './panel/Facts.tsx'
 export { useForbidden } from './forbidden.ts'
 export { hueColor, hueInk, hueSoft } from './hue.ts'
 export { Icon } from './icons.tsx'
-export type { Action, Caption, LabProps, LabView, Offers, ProgramTools, Replicas, Sign } from './lab-view.ts'
+export type {
+  Action,
+  Caption,
+  LabProps,
+  LabView,
+  Offers,
+  ProgramTools,
+  Replicas,
+  Sign,
+  StartPictureProps,
+} from './lab-view.ts'
 export { afterFirstPaint, onDemand } from './later.ts'
 export { NUMBERS } from './numbers.ts'
 export { PanelSkeleton } from './panel/PanelSkeleton.tsx'
+export { Section } from './panel/Section.tsx'
 export { Tool } from './Tool.tsx'
 export { type Size, useSize } from './use-size.ts'
 export { useStudy } from './use-study.ts'
@@ -53,6 +65,7 @@ export { AERIAL, arcOver, Blocked, type Face, Machine } from './stage/figures/Ma
 export { type Mood, Person } from './stage/figures/Person.tsx'
 export { Portrait } from './stage/figures/Portrait.tsx'
 export { Cloud, Indoors, land, Outdoors, Tree } from './stage/figures/Scenery.tsx'
+export { Cross, Stroke } from './stage/figures/Stroke.tsx'
 export { Tally, type Votes } from './stage/figures/Tally.tsx'
 export {
   add,
@@ -64,6 +77,7 @@ export {
   overlaps,
   type Point,
   polar,
+  sharedArea,
   steps,
   unit,
 } from './stage/geometry.ts'
@@ -71,7 +85,7 @@ export type { Standing as Placed } from './stage/stage-geometry.ts'
 export { Mark, Marks } from './stage/Mark.tsx'
 export { memoByValue } from './stage/memo-by-value.ts'
 export { NextPaint } from './stage/NextPaint.tsx'
-export { clearCanvas, type ColourName, type Dot, paletteOf } from './stage/paint-dots.ts'
+export type { ColourName, DotLook } from './stage/paint-dots.ts'
 export { StagePart, useIsStaged, usePicture, useShows } from './stage/parts.tsx'
 export type { Look, LookOf } from './stage/scene/message-marks.ts'
 export {
@@ -132,4 +146,4 @@ export { Heal } from './stage/verbs/Gaps.tsx'
 export { Links } from './stage/verbs/Links.tsx'
 export { SideBanner, SideSign, sideSign, sideTint } from './stage/verbs/Sides.tsx'
 export { type ProcessMark, viewOfMarks } from './stage/view-of-marks.tsx'
-export type { StartPictureProps } from './lab-view.ts'
+export { useWhy, WhyMark } from './stage/why.tsx'

@@ -24,7 +24,8 @@ interface DataTableProps<Row> {
   /** The first column holds the row headers. */
   columns: readonly Column<Row>[]
   rows: readonly Row[]
-  rowKey(row: Row, index: number): Key
+  /** Defaults to the index. Give it if rows move and hold the focus. */
+  rowKey?(row: Row, index: number): Key
   /** `data-selected` highlights a row. */
   rowMarks?(row: Row): Marks
   /** The accessible name, if there is no caption. */
@@ -60,7 +61,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
       </thead>
       <tbody>
         {rows.map((row, index) => (
-          <tr key={rowKey(row, index)} {...rowMarks?.(row)}>
+          <tr key={rowKey?.(row, index) ?? index} {...rowMarks?.(row)}>
             {placed.map(({ column, place }) => (
               <Cell key={place} column={column} row={row} isHeader={place === 0} />
             ))}

@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { itemAfter } from '../arrow-keys.ts'
 import './menu.css'
 import './switch.css'
 
@@ -136,21 +137,9 @@ function move(event: KeyboardEvent<HTMLDivElement>): void {
 }
 
 function target(key: string, items: HTMLElement[], current: number): HTMLElement | undefined {
-  switch (key) {
-    case 'ArrowDown':
-      return items[(current + 1) % items.length]
-    case 'ArrowUp':
-      return items.at(current <= 0 ? -1 : current - 1)
-    case 'Home':
-      return items[0]
-    case 'End':
-      return items.at(-1)
-    default: {
-      if (!/^\w$/.test(key)) return undefined
-      const after = [...items.slice(current + 1), ...items.slice(0, current + 1)]
-      return after.find((item) => item.textContent?.toLowerCase().startsWith(key.toLowerCase()))
-    }
-  }
+  if (!/^\w$/.test(key)) return itemAfter(key, items, current, 'y')
+  const after = [...items.slice(current + 1), ...items.slice(0, current + 1)]
+  return after.find((item) => item.textContent?.toLowerCase().startsWith(key.toLowerCase()))
 }
 
 const itemsOf = (menu: HTMLElement): HTMLElement[] => [...menu.querySelectorAll<HTMLElement>('[role^="menuitem"]')]

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useId } from 'react'
+import { itemAfter } from '../arrow-keys.ts'
 import './tabs.css'
 
 export interface Tab {
@@ -21,12 +22,8 @@ interface TabsProps {
 export function Tabs({ label, tabs, open, onOpen, beside, children }: TabsProps) {
   const scope = useId()
   const move = (event: KeyboardEvent<HTMLElement>) => {
-    const next = target(
-      event.key,
-      tabs.findIndex((tab) => tab.id === open),
-      tabs.length,
-    )
-    const tab = next === null ? undefined : tabs[next]
+    const current = tabs.findIndex(({ id }) => id === open)
+    const tab = itemAfter(event.key, tabs, current, 'x')
     if (tab === undefined) return
     event.preventDefault()
     onOpen(tab.id)
@@ -67,19 +64,4 @@ export function Tabs({ label, tabs, open, onOpen, beside, children }: TabsProps)
       </div>
     </>
   )
-}
-
-function target(key: string, current: number, count: number): number | null {
-  switch (key) {
-    case 'ArrowRight':
-      return (current + 1) % count
-    case 'ArrowLeft':
-      return (current + count - 1) % count
-    case 'Home':
-      return 0
-    case 'End':
-      return count - 1
-    default:
-      return null
-  }
 }

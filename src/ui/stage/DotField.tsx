@@ -1,20 +1,32 @@
+import { least } from 'd3-array'
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react'
 import type { Micros } from '../../base/units.ts'
 import type { Flying } from '../../features/narration/world-view.ts'
+import { stepOf } from '../arrow-keys.ts'
 import type { LabProps } from '../lab-view.ts'
 import { type Size, useSize } from '../use-size.ts'
 import { useTheme } from '../use-theme.ts'
-import { clearCanvas, type ColourName, type Dot, paintDots, paintFlights, paletteOf } from './paint-dots.ts'
+import { distance } from './geometry.ts'
+import {
+  clearCanvas,
+  type ColourName,
+  type Dot,
+  type DotLook,
+  onlyLightsUp,
+  paintDots,
+  paintFlights,
+  paletteOf,
+} from './paint-dots.ts'
 
-export interface DotFieldProps
-  extends Pick<LabProps<unknown>, 'cursor' | 'scale' | 'selected' | 'onSelect' | 'onOpenMenu'> {
+export interface DotFieldProps extends Pick<LabProps<unknown>, 'cursor' | 'selected' | 'onSelect' | 'onOpenMenu'> {
   /** Describes the dots for screen readers. */
   label: string
   /** The messages to draw, and their colour. */
   flights: readonly Flying[]
   flightColour: ColourName
-  /** Lays out the dots. Keep the function stable while their appearance is unchanged. */
-  dots(room: Size): readonly Dot[]
+  /** In pixels. Keep the list stable while they stay in their places. */
+  dots: readonly Dot[]
+  looks: readonly DotLook[]
 }
 
 /**
@@ -22,19 +34,23 @@ export interface DotFieldProps
  * its menu. The caller should also describe the selection in text.
  */
 export function DotField(props: DotFieldProps) {
-  const { label, dots: dotsFor, flights, flightColour, cursor, scale = 1 } = props
+  const { label, dots, looks, flights, flightColour, cursor } = props
   const surface = useRef<HTMLDivElement>(null)
   const still = useRef<HTMLCanvasElement>(null)
   const moving = useRef<HTMLCanvasElement>(null)
   const size = useSize(surface)
   const theme = useTheme()
-  const dots = useMemo(() => (size === null ? [] : dotsFor(size)), [dotsFor, size])
+  const painted = useRef<{ dots: typeof dots; looks: typeof looks; size: Size; theme: string }>(null)
   const places = useMemo(() => new Map(dots.map((dot) => [dot.id, dot])), [dots])
   // Dots rarely change between frames, so they have their own canvas.
   useEffect(() => {
-    const context = clearCanvas(still.current, size)
-    if (context !== null) paintDots(context, paletteOf(theme), dots, scale)
-  }, [size, dots, theme, scale])
+    const last = painted.current
+    const goesOn = last?.dots === dots && last.size === size && last.theme === theme && onlyLightsUp(looks, last.looks)
+    const context = goesOn ? still.current?.getContext('2d') : clearCanvas(still.current, size)
+    if (!context || size === null) return
+    paintDots(context, paletteOf(theme), dots, looks, goesOn ? last.looks : undefined)
+    painted.current = { dots, looks, size, theme }
+  }, [size, dots, looks, theme])
   // Messages move with each painted frame.
   useEffect(() => {
     const context = clearCanvas(moving.current, size)
@@ -76,7 +92,9 @@ function openMenu({ onOpenMenu }: Picking, field: Element, { id, x, y }: Dot): v
 
 function pickNearest(event: PointerEvent<HTMLDivElement>, dots: readonly Dot[], picking: Picking): void {
   const box = event.currentTarget.getBoundingClientRect()
-  const dot = nearest(dots, event.clientX - box.x, event.clientY - box.y)
+  const point = { x: event.clientX - box.x, y: event.clientY - box.y }
+  const nearest = least(dots, (dot) => distance(dot, point))
+  const dot = nearest && distance(nearest, point) < REACH ? nearest : null
   picking.onSelect(dot?.id ?? null)
   if (dot !== null) openMenu(picking, event.currentTarget, dot)
 }
@@ -84,27 +102,12 @@ function pickNearest(event: PointerEvent<HTMLDivElement>, dots: readonly Dot[], 
 /** Hit radius for touch. */
 const REACH = 24
 
-function nearest(dots: readonly Dot[], x: number, y: number): Dot | null {
-  let best: Dot | null = null
-  let least = REACH * REACH
-  for (const dot of dots) {
-    const d = (dot.x - x) ** 2 + (dot.y - y) ** 2
-    if (d < least) {
-      least = d
-      best = dot
-    }
-  }
-  return best
-}
-
-const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
-
 function onKey(event: KeyboardEvent<HTMLDivElement>, dots: readonly Dot[], picking: Picking): void {
-  const step = STEPS[event.key]
-  if (step === undefined && event.key !== 'Enter') return
+  const step = stepOf(event.key)
+  if (step === 0 && event.key !== 'Enter') return
   event.preventDefault()
   event.stopPropagation()
   const index = dots.findIndex(({ id }) => id === picking.selected)
-  if (step !== undefined) picking.onSelect(dots[(index + step + dots.length) % dots.length]?.id ?? null)
+  if (step !== 0) picking.onSelect(dots[(index + step + dots.length) % dots.length]?.id ?? null)
   else if (dots[index] !== undefined) openMenu(picking, event.currentTarget, dots[index])
 }

@@ -1,13 +1,5 @@
-import {
-  createContext,
-  type KeyboardEvent,
-  type ReactNode,
-  type SVGAttributes,
-  useContext,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react'
+import { createContext, type KeyboardEvent, type ReactNode, useContext, useLayoutEffect, useRef, useState } from 'react'
+import { itemAfter } from '../arrow-keys.ts'
 import type { Point } from './geometry.ts'
 
 /** Tells the group which mark has the focus. Null outside a group. */
@@ -38,7 +30,7 @@ export function Marks({ label, ids, children, ...rest }: MarksProps) {
     stop.current = mark
   })
   const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
-    const next = ids[nextIndex(event.key, ids.indexOf(current ?? ''), ids.length)]
+    const next = itemAfter(event.key, ids, ids.indexOf(current ?? ''))
     if (next === undefined) return
     event.preventDefault()
     event.stopPropagation()
@@ -50,17 +42,6 @@ export function Marks({ label, ids, children, ...rest }: MarksProps) {
       <GroupContext value={setCurrent}>{children}</GroupContext>
     </g>
   )
-}
-
-const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
-
-/** Returns −1 for other keys. */
-function nextIndex(key: string, index: number, count: number): number {
-  if (count === 0) return -1
-  if (key === 'Home') return 0
-  if (key === 'End') return count - 1
-  const step = STEPS[key]
-  return step === undefined ? -1 : (index + step + count) % count
 }
 
 export interface MarkProps {
@@ -85,18 +66,9 @@ export interface MarkProps {
 export function Mark(props: MarkProps) {
   const { id, label, description, at, selected, className = '', data, onPress, onPoint, children } = props
   const setCurrent = useContext(GroupContext)
-  const pointing: SVGAttributes<SVGGElement> =
-    onPoint === undefined
-      ? {}
-      : {
-          onPointerEnter: () => onPoint(true),
-          onPointerLeave: () => onPoint(false),
-          onBlur: () => onPoint(false),
-        }
   return (
     <g
       {...data}
-      {...pointing}
       className={`mark ${className}`}
       role="button"
       tabIndex={setCurrent === null ? 0 : -1}
@@ -106,6 +78,9 @@ export function Mark(props: MarkProps) {
       data-spot={id}
       transform={at && `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}
       onClick={(event) => onPress(event.currentTarget)}
+      onPointerEnter={onPoint && (() => onPoint(true))}
+      onPointerLeave={onPoint && (() => onPoint(false))}
+      onBlur={onPoint && (() => onPoint(false))}
       onFocus={() => {
         setCurrent?.(id)
         onPoint?.(true)

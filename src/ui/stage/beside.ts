@@ -1,4 +1,4 @@
-import { type Box, clamp } from './geometry.ts'
+import { type Box, clamp, sharedArea } from './geometry.ts'
 
 type Side = 'right' | 'left' | 'below' | 'above'
 type Size = Pick<Box, 'width' | 'height'>
@@ -15,10 +15,6 @@ interface Wishes {
 const EDGE = 8
 /** The least distance from a corner of the box to the middle of its anchor. */
 const CORNER = 28
-
-const shared = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
 
 /** A place in the window next to `anchor`, never over it. If no side has room, the box shrinks. */
 export function beside(anchor: Box, size: Size, window: Size, wishes: Wishes = {}): Box & { side: Side } {
@@ -39,7 +35,7 @@ export function beside(anchor: Box, size: Size, window: Size, wishes: Wishes = {
   })
   // Lost height can be scrolled to, so width counts twice.
   const kept = ({ width, height }: Size) => width * width * height
-  const hidden = (place: Box) => Math.round(avoid.reduce((sum, box) => sum + shared(place, box), 0))
+  const hidden = (place: Box) => Math.round(avoid.reduce((sum, box) => sum + sharedArea(place, box), 0))
   return places.reduce((best, one) => ((kept(one) - kept(best) || hidden(best) - hidden(one)) > 0 ? one : best))
 }
 

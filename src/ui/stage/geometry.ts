@@ -23,6 +23,11 @@ export const polar = (centre: Point, angle: number, rx: number, ry = rx): Point 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
+/** The area that two boxes share. */
+export const sharedArea = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
+
 export const boxAround = (centre: Point, halfWidth: number, halfHeight: number): Box => ({
   x: centre.x - halfWidth,
   y: centre.y - halfHeight,

@@ -1,43 +1,35 @@
 import type { Micros } from '../../base/units.ts'
 import type { Flying } from '../../features/narration/world-view.ts'
 import type { Size } from '../use-size.ts'
+import type { Point } from './geometry.ts'
 
 /** The name of a colour of the page's style sheets, such as `--accent`. */
 export type ColourName = `--${string}`
 
-/** One of many marks: a dot on a canvas. */
-export interface Dot {
-  id: string
-  x: number
-  y: number
-  /** Its radius. */
-  r: number
-  /** The colour that fills it; null for an empty circle. */
-  colour: ColourName | null
-  /** A ring around it. */
-  ring?: 'thin' | 'strong'
-  /** A word beside it. */
-  label?: string
+/** The place and the radius of one of many marks. */
+export type Dot = Point & { id: string; r: number }
+
+/** How a dot is drawn. */
+export interface DotLook {
+  /** SVG path data around the origin, with a radius of about 10. */
+  shape: string
+  colour: ColourName
+  glows: boolean
 }
 
 export type Palette = (name: ColourName) => string
 
 /** The active theme's colours. Cached, because reading one forces a style recalculation. */
 export function paletteOf(theme: string): Palette {
-  let known = palettes.get(theme)
-  if (known === undefined) palettes.set(theme, (known = new Map()))
-  const colours = known
   return (name) => {
-    let colour = colours.get(name)
-    if (colour === undefined) {
-      colour = getComputedStyle(document.documentElement).getPropertyValue(name)
-      colours.set(name, colour)
-    }
+    const key = `${theme} ${name}`
+    const colour = colours.get(key) ?? getComputedStyle(document.documentElement).getPropertyValue(name)
+    colours.set(key, colour)
     return colour
   }
 }
 
-const palettes = new Map<string, Map<ColourName, string>>()
+const colours = new Map<string, string>()
 
 /** Resizes and clears the canvas. Null until it is mounted and measured. */
 export function clearCanvas(canvas: HTMLCanvasElement | null, size: Size | null): CanvasRenderingContext2D | null {
@@ -55,64 +47,45 @@ export function clearCanvas(canvas: HTMLCanvasElement | null, size: Size | null)
   return context
 }
 
-/** Draws all dots of one colour as one path, because colour changes are slow on a canvas. */
+const isSame = (a: DotLook, b: DotLook | undefined): boolean =>
+  a.shape === b?.shape && a.colour === b.colour && a.glows === b.glows
+
+/** Whether the only change is that dots have lit up. The others then need not be painted again. */
+export const onlyLightsUp = (looks: readonly DotLook[], before: readonly DotLook[]): boolean =>
+  looks.every((look, i) => isSame(look, before[i]) || (look.glows && !before[i]?.glows))
+
+/** Stamps each dot, unless it is on the canvas with the same look from `before`. */
 export function paintDots(
   context: CanvasRenderingContext2D,
   colour: Palette,
   dots: readonly Dot[],
-  scale: number,
+  looks: readonly DotLook[],
+  before?: readonly DotLook[],
 ): void {
-  const byColour = new Map<Dot['colour'], Dot[]>()
-  for (const dot of dots) {
-    const alike = byColour.get(dot.colour)
-    if (alike === undefined) byColour.set(dot.colour, [dot])
-    else alike.push(dot)
-  }
-  for (const [name, some] of byColour) {
-    if (name === null) continue
-    trace(context, some, 0)
-    context.fillStyle = colour(name)
-    context.fill()
-  }
-  const ring = (some: readonly Dot[], grow: number): void => {
-    trace(context, some, grow)
-    context.stroke()
-  }
-  context.strokeStyle = colour('--dim')
-  context.lineWidth = 1.2
-  ring(byColour.get(null) ?? [], 0)
-  ring(
-    dots.filter((dot) => dot.ring !== undefined),
-    2.5,
-  )
-  context.strokeStyle = colour('--term-2')
-  context.lineWidth = 2.5
-  ring(
-    dots.filter((dot) => dot.ring === 'strong'),
-    4,
-  )
-  paintLabels(context, colour, dots, scale)
-}
-
-function trace(context: CanvasRenderingContext2D, dots: readonly Dot[], grow: number): void {
-  context.beginPath()
-  for (const { x, y, r } of dots) {
-    context.moveTo(x + r + grow, y)
-    context.arc(x, y, r + grow, 0, 2 * Math.PI)
+  const pixels = Math.ceil(3 * Math.max(1, ...dots.map(({ r }) => r)) * window.devicePixelRatio)
+  const stamps: (DotLook & { image: HTMLCanvasElement })[] = []
+  for (const [i, { x, y, r }] of dots.entries()) {
+    const look = looks[i]
+    if (look === undefined || isSame(look, before?.[i])) continue
+    const known = stamps.find((one) => isSame(look, one))
+    const image = known?.image ?? stamp(look, colour(look.colour), pixels)
+    if (known === undefined) stamps.push({ ...look, image })
+    if (before) context.clearRect(x - r, y - r, 2 * r, 2 * r)
+    context.drawImage(image, x - 1.5 * r, y - 1.5 * r, 3 * r, 3 * r)
   }
 }
 
-function paintLabels(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[], scale: number): void {
-  context.font = `640 ${15 * scale}px ${colour('--font-sans')}`
-  context.textBaseline = 'middle'
-  context.lineWidth = 4
-  context.strokeStyle = colour('--stage')
-  context.fillStyle = colour('--ink')
-  for (const { label, x, y, r } of dots) {
-    if (label === undefined) continue
-    context.strokeText(label, x + r + 8, y)
-    context.fillText(label, x + r + 8, y)
-  }
+/** Drawn in 36 units, with as many pixels as the largest dot takes on the screen. */
+function stamp({ shape, glows }: DotLook, paint: string, pixels: number): HTMLCanvasElement {
+  const image = Object.assign(document.createElement('canvas'), { width: pixels, height: pixels })
+  const context = image.getContext('2d') as CanvasRenderingContext2D
+  const path = new Path2D(shape)
+  context.setTransform(pixels / 36, 0, 0, pixels / 36, pixels / 2, pixels / 2)
+  Object.assign(context, { fillStyle: paint, strokeStyle: paint, lineWidth: 2, lineJoin: 'round' }).stroke(path)
+  Object.assign(context, { shadowColor: paint, shadowBlur: glows ? pixels / 4 : 0 })
+  // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- the canvas's method, not an array's
+  context.fill(path)
+  return image
 }
 
 /** Most messages that are drawn at once. */

@@ -1,6 +1,7 @@
 import { headPath } from '../../../base/space-time/arrows.ts'
 import { distance, type Point } from '../geometry.ts'
 import { pathOf, type Route, straight } from '../scene/layout.ts'
+import { Stroke } from './Stroke.tsx'
 
 export type ArrowProps = ({ from: Point; to: Point } | { route: Route }) & {
   /** Any CSS colour. */
@@ -23,16 +24,10 @@ export function Arrow(props: ArrowProps) {
   const neck = shareBefore(route, end, head)
   const tip = route(end)
   const base = route(neck)
+  const line = pathOf(route, 0, neck, 'route' in props ? 32 : 1)
   return (
     <g className={className} style={{ color }} pointerEvents="none">
-      <path
-        d={pathOf(route, 0, neck, 'route' in props ? 32 : 1)}
-        fill="none"
-        stroke="currentColor"
-        strokeWidth={width}
-        strokeLinecap="round"
-        strokeDasharray={dashed ? `${2 * width} ${3 * width}` : undefined}
-      />
+      <Stroke d={line} color="currentColor" width={width} dash={dashed && `${2 * width} ${3 * width}`} />
       <path d={headPath(base, tip, distance(base, tip), head / 2)} fill="currentColor" />
     </g>
   )

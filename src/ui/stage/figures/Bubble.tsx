@@ -1,12 +1,11 @@
-import { use } from 'react'
 import type { Subject } from '../../../features/cause/subject.ts'
-import { AskWhy } from '../../ask-why.ts'
 import { hueColor } from '../../hue.ts'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { memoByValue } from '../memo-by-value.ts'
 import { Card } from '../scene/shapes.tsx'
 import { wrapText } from '../text/fit.ts'
 import { textWidth } from '../text/measure.ts'
+import { useWhy } from '../why.tsx'
 
 export interface BubbleProps {
   /** The tip of the tail. */
@@ -80,15 +79,15 @@ function outline({ x, y, width, height }: Box, to: Point, r: number, half: numbe
 /** A speech bubble or an annotation, as large as its words. */
 export const Bubble = memoByValue(function Bubble(props: BubbleProps) {
   const { to, title, size = 18, hue, bad, subject } = props
-  const ask = use(AskWhy)
-  const why = subject && ask ? () => ask(subject) : undefined
+  const why = useWhy()
   const { lines, ...box } = bubbleBox(props)
   const color = props.color ?? (bad ? 'var(--bad)' : hue === undefined ? undefined : hueColor(hue))
   const x = box.x + box.width / 2
   const top = box.y + size * (0.6 + (title === undefined ? 0 : LINE * TITLE))
   const r = size * 0.75
+  const bold = { fontSize: size * TITLE, fontWeight: 700, fill: color }
   return (
-    <g className="bubble" pointerEvents={why ? 'auto' : 'none'} cursor={why && 'help'} onClick={why}>
+    <g className="bubble" pointerEvents="none" {...why(subject)}>
       <Card {...box} rx={r} />
       <path
         d={outline(box, to, r, size * 0.48)}
@@ -97,12 +96,7 @@ export const Bubble = memoByValue(function Bubble(props: BubbleProps) {
         style={{ fill: 'var(--panel)', stroke: color ?? 'var(--line-strong)' }}
       />
       {title !== undefined && (
-        <text
-          className="mid"
-          x={x}
-          y={top - size * 0.38}
-          style={{ fontSize: size * TITLE, fontWeight: 700, fill: color }}
-        >
+        <text className="mid" x={x} y={top - size * 0.38} style={bold}>
           {title}
         </text>
       )}

@@ -8,6 +8,7 @@ import { bent, pathOf, type Route } from '../scene/layout.ts'
 import { StatusContext } from '../scene/scene-context.ts'
 import { StatusBadge } from '../scene/shapes.tsx'
 import { FaultBadges } from './FaultBadges.tsx'
+import { Cross, Stroke } from './Stroke.tsx'
 
 export type Face = 'calm' | 'happy' | 'worried' | 'calling' | 'asleep'
 
@@ -109,16 +110,10 @@ export const arcOver = (a: Point, b: Point, height: number): Route =>
 export function Blocked({ route, share }: { route: Route; share: number }) {
   const { x, y } = route(share)
   return (
-    <g fill="none" strokeLinecap="round" aria-hidden="true">
-      <path
-        d={pathOf(route, 0, share)}
-        strokeWidth={2}
-        strokeDasharray="5 6"
-        opacity={0.6}
-        style={{ stroke: 'var(--dim)' }}
-      />
+    <g aria-hidden="true">
+      <Stroke d={pathOf(route, 0, share)} dash="5 6" opacity={0.6} />
       <circle cx={x} cy={y} r={15} style={{ fill: 'var(--panel)' }} />
-      <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth={4} style={{ stroke: 'var(--fault)' }} />
+      <Cross {...{ x, y }} r={7} width={4} />
     </g>
   )
 }

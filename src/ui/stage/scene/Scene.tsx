@@ -2,7 +2,7 @@ import { ownNamesNow } from '../../../base/names.ts'
 import { type CSSProperties, type ReactNode, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { serversOf } from '../../../base/sides.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
-import type { ProcessView } from '../../../features/narration/world-view.ts'
+import type { Flying, ProcessView } from '../../../features/narration/world-view.ts'
 import type { LabProps } from '../../lab-view.ts'
 import { type Size, useSize } from '../../use-size.ts'
 import { useTouchDrag } from '../../use-touch-drag.ts'
@@ -25,7 +25,7 @@ import {
   Tints,
   usePartition,
 } from './Partition.tsx'
-import type { LookOf } from './message-marks.ts'
+import type { Look } from './message-marks.ts'
 import { Messages } from './Messages.tsx'
 import { middleOf, type Layout, type Room, routeIn } from './layout.ts'
 import { SceneContext } from './scene-context.ts'
@@ -44,7 +44,7 @@ export interface SceneProps<P extends Layout> extends Pick<LabProps<unknown>, Fr
   /** Lays out the stage. Runs again when the function, the room or the set of processes changes, so keep it stable. */
   layout(room: Room, processes: readonly Standing[]): P
   /** How a message looks. It is asked once for each message. By default, a pill with the message's label. */
-  message?: LookOf
+  message?(flight: Flying, layout: NoInfer<P>): Look | null
   /** With more pills in flight than this, all are dots. Defaults to 12. */
   mostPills?: number
   /** `drawn` (the default) shows cuts and lets a stroke make them. With `own`, the lab draws them. */

@@ -2,6 +2,7 @@ import { type KeyboardEvent, type MouseEvent, type ReactNode, use } from 'react'
 import { ownName } from '../../../base/names.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, ProcessId, Status } from '../../../kernel/types.ts'
+import { stepOf } from '../../arrow-keys.ts'
 import { VerbsContext } from '../verbs/armed.ts'
 import { Power } from '../verbs/Power.tsx'
 import type { Spot } from './layout.ts'
@@ -94,16 +95,14 @@ function Outline({ spot, className }: { spot: Spot; className: string }) {
   return <rect className={className} x={-width / 2} y={-height / 2} width={width} height={height} rx={20} />
 }
 
-const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
-
 function onKey(event: KeyboardEvent<SVGGElement>, press: (event: KeyboardEvent<SVGGElement>) => void): void {
-  const step = STEPS[event.key]
+  const step = stepOf(event.key)
   if (event.target !== event.currentTarget) return
   if (event.key !== 'Enter' && event.currentTarget.hasAttribute('data-pointed')) return
-  if (step === undefined && event.key !== 'Enter' && event.key !== ' ') return
+  if (step === 0 && event.key !== 'Enter' && event.key !== ' ') return
   // The page's own keys (Space plays, arrows step) must not act as well.
   event.stopPropagation()
-  if (step === undefined) return press(event)
+  if (step === 0) return press(event)
   event.preventDefault()
   const all = [...(event.currentTarget.ownerSVGElement?.querySelectorAll<SVGGElement>('[data-server]') ?? [])]
   all.at((all.indexOf(event.currentTarget) + step) % all.length)?.focus()

@@ -56,7 +56,7 @@ export function SiteMap(props: SiteMapProps) {
       label="The sites and their cables"
       className={`site-map ${props.className}`}
       cuts="own"
-      message={(flight, layout) => lookOf(flight, props, layout as SiteLayout, isCalm)}
+      message={(flight, layout) => lookOf(flight, props, layout, isCalm)}
       under={(layout, room) => !layout.isCovered && <Sea {...{ world, layout, room }} />}
       over={(layout, room) => (
         <>

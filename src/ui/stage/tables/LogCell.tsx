@@ -1,15 +1,14 @@
-import { useContext } from 'react'
 import type { Subject } from '../../../features/cause/subject.ts'
-import { AskWhy } from '../../ask-why.ts'
 import { hueColor, hueInk } from '../../hue.ts'
 import { Drop } from '../../motion/Move.tsx'
 import type { Size } from '../../use-size.ts'
 import type { Point } from '../geometry.ts'
-import { Mark, type MarkProps } from '../Mark.tsx'
+import type { MarkProps } from '../Mark.tsx'
 import { memoByValue } from '../memo-by-value.ts'
 import { fitText, LEAST_SIZE, type Wordings } from '../text/fit.ts'
 import { Label } from '../text/Label.tsx'
 import { textWidth } from '../text/measure.ts'
+import { WhyMark } from '../why.tsx'
 import './logs.css'
 
 export interface LogEntry {
@@ -80,7 +79,6 @@ type LogCellProps = Omit<LogEntry, 'place'> & Size & { hasTick?: boolean }
 /** One entry around the origin, also for a key. */
 export const LogCell = memoByValue(function LogCell(props: LogCellProps) {
   const { id, text, label, hue, committed, isHeading = false, why, width, height } = props
-  const ask = useContext(AskWhy)
   const isRuled = isHeading && height > 30
   const data = {
     ...props.data,
@@ -125,8 +123,6 @@ export const LogCell = memoByValue(function LogCell(props: LogCellProps) {
       {marks}
     </g>
   ) : (
-    <Mark {...{ id, data }} label={`${label}. Show its causes`} onPress={() => ask?.(why)}>
-      {marks}
-    </Mark>
+    <WhyMark {...{ id, data, label, why }}>{marks}</WhyMark>
   )
 })

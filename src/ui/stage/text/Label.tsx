@@ -1,9 +1,12 @@
 import { useContext } from 'react'
+import type { Box } from '../geometry.ts'
 import { SceneContext } from '../scene/scene-context.ts'
 import { fitText, LEAST_SIZE, type Wordings } from './fit.ts'
 
 export interface LabelProps {
   text: Wordings
+  /** Gives `x`, `y` and `width`: the text stands in the middle of the box, or at the edge that `anchor` names. */
+  box?: Box
   x?: number
   /** The middle of all lines, or with `from` that of the first or the last one. */
   y?: number
@@ -29,9 +32,20 @@ const DROP = 0.35
 /** The smallest legible size on this stage. */
 export const useLeastSize = (): number => LEAST_SIZE - Number(useContext(SceneContext)?.room.narrow === true)
 
+/** The place and the width of a text. Its own come before those of its box. */
+export function placeOf({ box, anchor = 'middle', ...own }: Pick<LabelProps, 'box' | 'anchor' | 'x' | 'y' | 'width'>) {
+  const share = { start: 0, middle: 0.5, end: 1 }[anchor]
+  return {
+    x: own.x ?? (box ? box.x + box.width * share : 0),
+    y: own.y ?? (box ? box.y + box.height / 2 : 0),
+    width: own.width ?? box?.width ?? Infinity,
+  }
+}
+
 /** Text on a stage. */
 export function Label(props: LabelProps) {
-  const { text, x, y = 0, from, anchor = 'middle', size: wanted = 15, width = Infinity, weight = 400, color } = props
+  const { text, from, anchor = 'middle', size: wanted = 15, weight = 400, color } = props
+  const { x, y, width } = placeOf(props)
   const least = Math.max(props.least ?? 0, useLeastSize())
   const { lines, size } = fitText(text, { width, size: wanted, least, lines: props.lines, font: weight })
   const above = from === 'first' ? 0 : (lines.length - 1) / (from === 'last' ? 1 : 2)

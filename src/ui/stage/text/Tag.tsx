@@ -1,8 +1,8 @@
 import { fitText, type Wordings } from './fit.ts'
-import { Label, type LabelProps, useLeastSize } from './Label.tsx'
+import { Label, type LabelProps, placeOf, useLeastSize } from './Label.tsx'
 import { textWidth } from './measure.ts'
 
-export interface TagProps extends Pick<LabelProps, 'x' | 'y' | 'anchor' | 'size' | 'className' | 'data'> {
+export interface TagProps extends Pick<LabelProps, 'box' | 'x' | 'y' | 'anchor' | 'size' | 'className' | 'data'> {
   text: Wordings
   /** Any CSS colour: the fill, or the outline and the text of a hollow tag. */
   color: string
@@ -22,7 +22,8 @@ export const tagWidth = (text: string, size = 14): number => Math.max(size + 10,
 
 /** One line of text on a rounded plate that fits it. */
 export function Tag(props: TagProps) {
-  const { x = 0, y = 0, anchor = 'middle', color, dashed, hollow = dashed, width: most = Infinity } = props
+  const { anchor = 'middle', color, dashed, hollow = dashed } = props
+  const { x, y, width: most } = placeOf(props)
   const fit = { width: most - PADDING, size: props.size ?? 14, least: useLeastSize() }
   const { lines, size } = fitText(props.text, fit)
   const text = lines.join(' ')

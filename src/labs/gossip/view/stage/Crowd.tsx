@@ -1,12 +1,11 @@
 import { least } from 'd3'
-import { type PointerEvent, useCallback, useMemo, useState } from 'react'
-import { distance, type Dot, DotField, useStage } from '../../../../ui/index.ts'
+import { type PointerEvent, useMemo, useState } from 'react'
+import { distance, DotField, useStage } from '../../../../ui/index.ts'
 import { beliefColour, litBelief, newestColour } from '../colours.ts'
 import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import type { Place } from './ground.ts'
 import { marksOf } from './marks.ts'
-import { Multitude } from './Multitude.tsx'
 import { Signs } from './Signs.tsx'
 
 /** More servers than SVG can draw. The canvases take screen pixels, so they undo the scene's scale. */
@@ -24,24 +23,15 @@ export function Crowd(props: PartProps) {
   )
   const [hovered, hovering] = useHovered(spots)
   const target = view.newcomer?.id ?? inquiry?.target
-  const dots = useCallback(
-    () =>
-      spots.map(
-        (spot): Dot => ({
-          ...spot,
-          colour: '--gossip-clear',
-          ...(spot.id === selected || spot.id === target ? { ring: 'strong' } : { r: 0 }),
-        }),
-      ),
-    [spots, selected, target],
-  )
+  const ringed = [...new Set([selected, target])].flatMap((id) => places.get(id ?? '') ?? [])
   const belief = litBelief(props)
   const isOver = view.outlook === null && (belief === null || belief.holders.length >= belief.of)
   const flights = useMemo(
     () => world.flights.filter(({ payload, held }) => payload && !held && !isOver),
     [world.flights, isOver],
   )
-  const colour = belief ? beliefColour(belief) : newestColour(view)
+  const flightColour = belief ? beliefColour(belief) : newestColour(view)
+  const looks = marksOf(props)
   const size = { width: field.width * scale, height: field.height * scale }
   // The canvases lie above the picture, and must not take the clicks on the clients.
   const outlines = [field, ...(layout.room.narrow ? [] : clients.map(({ box }) => box))].map(
@@ -52,13 +42,21 @@ export function Crowd(props: PartProps) {
   return (
     <>
       <div className="gossip-crowd" style={{ top: field.y, ...size, scale: 1 / scale, clipPath }} {...hovering}>
-        <Multitude spots={spots} marks={marksOf(props)} {...size} />
-        <DotField {...props} label={`${spots.length} servers`} dots={dots} flights={flights} flightColour={colour} />
+        <DotField
+          {...props}
+          {...{ flights, flightColour }}
+          label={`${spots.length} servers`}
+          dots={spots}
+          looks={looks}
+        />
         <span className="visually-hidden" aria-live="polite">
           {selected !== null && describeServer(view, selected)}
         </span>
       </div>
       <svg className="gossip-crowd-signs drawing" width={field.width} height={geometry.height}>
+        {ringed.map(({ x, y, r }) => (
+          <circle key={`${x} ${y}`} className="gossip-ringed" cx={x} cy={y} r={r + 4} />
+        ))}
         <Signs {...props} pointed={hovered ?? selected} />
       </svg>
     </>

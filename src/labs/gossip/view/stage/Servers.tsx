@@ -8,7 +8,7 @@ import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { Light } from './Dusk.tsx'
 import { handOf, letterX, letterY } from './layout.ts'
-import { marksOf, type ServerMark } from './marks.ts'
+import { marksOf, type DotLook } from './marks.ts'
 import { Departed, type Face, Glyph, Seat } from './Seat.tsx'
 import { Outbox } from '../state/Mail.tsx'
 import { mistakenIn } from '../state/places.ts'
@@ -42,7 +42,7 @@ export function Servers(props: PartProps) {
       {view.servers.map((server, i) => {
         const { id, status, phase, news, copiesLeft, reputed } = server
         const { x = 0, r = 0 } = layout.places.get(id) ?? {}
-        const mark = marks[i] as ServerMark
+        const mark = marks[i] as DotLook
         const isSuspect = inquiry?.target === id && server.suspectedBy > 0
         const hasOutbox = copiesLeft > 0 || (news !== null && props.subject === 'news' && layout.isGroup)
         return (
@@ -71,7 +71,7 @@ export function Servers(props: PartProps) {
 }
 
 /** Plain values only, so that a mark is redrawn only when it changes. */
-interface RobotProps extends Face, ServerMark {
+interface RobotProps extends Face, DotLook {
   id: ProcessId
   label: string
   phase: string

@@ -1,11 +1,10 @@
-import type { Box, Dot } from '../../../../ui/index.ts'
-
-export type Spot = Pick<Dot, 'x' | 'y' | 'r'>
+import type { Box } from '../../../../ui/index.ts'
+import type { Place } from './ground.ts'
 
 /** Loose rows on the hillside, smaller and denser with the distance. Nobody stands in the `taken` boxes. */
-export function throng(count: number, width: number, height: number, taken: readonly Box[] = []): Spot[] {
+export function throng(count: number, width: number, height: number, taken: readonly Box[] = []): Place[] {
   const rows = (pitch: number) => {
-    const spots: Spot[] = []
+    const spots: Place[] = []
     for (let y = pitch * 0.4; y < height * 0.92 - pitch;) {
       const step = pitch * (0.55 + (1.15 * y) / height)
       for (let x = step * 0.6; x < width - step * 0.6; x += step) {
@@ -23,9 +22,9 @@ export function throng(count: number, width: number, height: number, taken: read
   let pitch = 1.15 * Math.sqrt((width * height) / count)
   while (pitch > 1 && rows(pitch).length < count) pitch *= 0.99
   const spots = rows(pitch)
-  return Array.from({ length: count }, (_, i) => spots.at(-1 - Math.floor((i * spots.length) / count)) as Spot)
+  return Array.from({ length: count }, (_, i) => spots.at(-1 - Math.floor((i * spots.length) / count)) as Place)
 }
 
-const touches = ({ x, y, r }: Spot, box: Box): boolean =>
+const touches = ({ x, y, r }: Place, box: Box): boolean =>
   Math.abs(x - box.x - box.width / 2) < box.width / 2 + 1.5 * r &&
   Math.abs(y - box.y - box.height / 2) < box.height / 2 + 1.5 * r

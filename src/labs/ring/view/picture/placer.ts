@@ -8,16 +8,13 @@ import {
   middleOf,
   type Point,
   polar,
+  sharedArea,
   steps,
   roomForNames,
 } from '../../../../ui/index.ts'
 import { NAMED } from '../stage/Robot.tsx'
 import { sideAt } from './gaps.ts'
 import type { RingLayout } from './layout.ts'
-
-const shared = (a: Box, b: Box): number =>
-  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
-  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
 
 /** The plates of own names, which are wider than the robots. */
 function platesOf({ spots, robot }: RingLayout): Box[] {
@@ -94,8 +91,8 @@ export class Placer {
       WAYS.map(([dx, dy], rank) => {
         const at = { x: mark.x + dx * (reach + further + width / 2), y: mark.y + dy * (reach + further + height / 2) }
         const box = boxAround(at, width / 2, height / 2)
-        const covered = (all: readonly Box[]) => all.reduce((sum, other) => sum + shared(box, other), 0)
-        const outside = width * height - shared(box, this.#room)
+        const covered = (all: readonly Box[]) => all.reduce((sum, other) => sum + sharedArea(box, other), 0)
+        const outside = width * height - sharedArea(box, this.#room)
         const isInside = distance(middleOf(box), centre) < radius
         const isAcross = cracks.length > 0 && sideAt(this.#layout, at) !== sideAt(this.#layout, mark)
         const hidden = covered(this.#taken) + outside
