@@ -30,6 +30,19 @@ export function grid(box: Box, count: number): Box[] {
     .slice(0, count)
 }
 
+/** Places entries from left to right, in lines of this width. */
+export function flow<T>(entries: readonly T[], widthOf: (entry: T) => number, width: number, gap: number) {
+  let end = 0
+  let line = 0
+  return entries.map((entry) => {
+    const own = widthOf(entry)
+    if (end > 0 && end + own > width) [end, line] = [0, line + 1]
+    const x = end
+    end += own + gap
+    return { entry, x, line }
+  })
+}
+
 /** Round marks of radius `r` on an ellipse that fills the box, clockwise from the top. `stretch` limits its oblongness. */
 export function circle(
   box: Box,

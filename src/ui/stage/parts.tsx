@@ -10,6 +10,12 @@ export const usePicture = (): string | undefined => use(StageChoiceContext)?.pic
 /** Whether a part is drawn. `usually` holds unless the beat shows or hides it. */
 export const useShows = (name: string, usually = true): boolean => use(StageChoiceContext)?.parts[name] ?? usually
 
+/** Of parts that are drawn only on request, the first that the beat shows. */
+export function useAskedPart<Name extends string>(names: readonly Name[]): Name | undefined {
+  const parts = use(StageChoiceContext)?.parts
+  return names.find((name) => parts?.[name])
+}
+
 /** A named part of an SVG picture, which a beat can hide or point at. */
 export function StagePart({ name, usually, children }: { name: string; usually?: boolean; children: ReactNode }) {
   return useShows(name, usually) ? <g data-stage-part={name}>{children}</g> : null

@@ -1,5 +1,5 @@
 import { groups } from 'd3'
-import { Facts, type LabProps, PanelDrawing } from '../../../ui/index.ts'
+import { Facts, type LabProps, PanelDrawing, Section } from '../../../ui/index.ts'
 import type { GossipView } from '../view-model/view-types.ts'
 import { truthText } from './describe.ts'
 import { Doubted } from './Doubted.tsx'
@@ -10,8 +10,7 @@ import { verdictRows } from './record/verdicts.ts'
 export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
   return (
     <>
-      <section className="section">
-        <h3 className="section-title">Who believes what of whom</h3>
+      <Section title="Who believes what of whom">
         {view.matrix === null ? (
           <Doubted view={view} onSelect={onSelect} />
         ) : (
@@ -26,12 +25,11 @@ export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
             </PanelDrawing>
           </>
         )}
-      </section>
+      </Section>
       {view.matrix !== null && (
-        <section className="section">
-          <h3 className="section-title">Where they disagree</h3>
+        <Section title="Where they disagree">
           <Disagreements view={view} matrix={view.matrix} />
-        </section>
+        </Section>
       )}
       <Totals view={view} />
     </>
@@ -79,9 +77,8 @@ function Totals({ view }: { view: GossipView }) {
     ['Bytes', `${Math.round(bytes)} a second from each, ${mostBytes} at most`],
   ]
   return (
-    <section className="section">
-      <h3 className="section-title">So far, by the servers that run</h3>
+    <Section title="So far, by the servers that run">
       <Facts facts={facts} />
-    </section>
+    </Section>
   )
 }

@@ -1,6 +1,6 @@
 import { memo, useContext } from 'react'
 import { formatDuration, formatInstant } from '../../../kit/index.ts'
-import { AskWhy, DataTable, Facts, type LabProps, ServerSelect } from '../../../ui/index.ts'
+import { AskWhy, DataTable, Facts, type LabProps, Section, ServerSelect } from '../../../ui/index.ts'
 import type { FocusView, GossipView, ServerView, SuspicionView } from '../view-model/view-types.ts'
 import { conditionOf } from './describe.ts'
 
@@ -9,14 +9,14 @@ export function GossipServer({ view, at, selected, onSelect }: LabProps<GossipVi
   const server = view.servers.find(({ id }) => id === selected)
   return (
     <>
-      <section className="section">
+      <Section>
         <div className="server-head">
           <h3>{server?.id ?? 'Nobody is picked'}</h3>
           {server !== undefined && <span className="dim">{conditionOf(server)}</span>}
           <Picker servers={view.servers} selected={selected} onSelect={onSelect} />
         </div>
         <p className="gossip-sentence">{sentenceOf(server, view.focused)}</p>
-      </section>
+      </Section>
       {server !== undefined && view.focused !== null && (
         <Knowledge focus={view.focused} at={at} unknown={strangersOf(view)} />
       )}
@@ -74,17 +74,15 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
   ]
   return (
     <>
-      <section className="section">
+      <Section>
         <Facts facts={facts} />
-      </section>
+      </Section>
       {suspicions.length > 0 && (
-        <section className="section">
-          <h3 className="section-title">Suspicions</h3>
+        <Section title="Suspicions">
           <Facts facts={suspicions.map((one) => [one.node, suspicionText(one, at)])} />
-        </section>
+        </Section>
       )}
-      <section className="section">
-        <h3 className="section-title">Still to tell</h3>
+      <Section title="Still to tell">
         {queue.length === 0 && <p className="dim">Nothing: it gossips no more until there is news.</p>}
         <ul className="gossip-lines">
           {queue.map(({ text, times }) => (
@@ -93,7 +91,7 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
             </li>
           ))}
         </ul>
-      </section>
+      </Section>
       <Members focus={focus} at={at} />
       <Strangers focus={focus} unknown={unknown} />
     </>
@@ -107,8 +105,7 @@ function suspicionText({ dueAt, confirmations, hopedFor }: SuspicionView, at: nu
 
 function Members({ focus, at }: { focus: FocusView; at: number }) {
   return (
-    <section className="section">
-      <h3 className="section-title">Member list</h3>
+    <Section title="Member list">
       <DataTable
         className="gossip-members"
         columns={[
@@ -128,7 +125,7 @@ function Members({ focus, at }: { focus: FocusView; at: number }) {
       {focus.members.length < focus.known && (
         <p className="dim">{focus.known - focus.members.length} more are alive in their first incarnation.</p>
       )}
-    </section>
+    </Section>
   )
 }
 
@@ -154,8 +151,7 @@ const MAX_STRANGERS = 12
 function Strangers({ focus, unknown }: { focus: FocusView; unknown: readonly string[] }) {
   if (unknown.length === 0) return null
   return (
-    <section className="section">
-      <h3 className="section-title">Unknown to it</h3>
+    <Section title="Unknown to it">
       <ul className="gossip-lines">
         {unknown.slice(0, MAX_STRANGERS).map((id) => (
           <li key={id}>
@@ -164,7 +160,7 @@ function Strangers({ focus, unknown }: { focus: FocusView; unknown: readonly str
         ))}
         {unknown.length > MAX_STRANGERS && <li className="dim">and {unknown.length - MAX_STRANGERS} more</li>}
       </ul>
-    </section>
+    </Section>
   )
 }
 

@@ -1,6 +1,6 @@
 import { range, scaleLinear } from 'd3'
 import { capitalize, formatDuration } from '../../../kit/index.ts'
-import { Chart, type LabProps, PanelDrawing } from '../../../ui/index.ts'
+import { Chart, type LabProps, PanelDrawing, Section } from '../../../ui/index.ts'
 import type { GossipView, RumourView } from '../view-model/view-types.ts'
 import { durationOf } from '../view-model/words.ts'
 import { inStep, serfsEstimate, unsynchronizedSpread } from './theory.ts'
@@ -20,10 +20,9 @@ export function Spread({ view, at }: LabProps<GossipView>) {
   )
   if (all.length === 0) {
     return (
-      <section className="section">
-        <h3 className="section-title">Spread</h3>
+      <Section title="Spread">
         <p className="dim">Nothing has spread yet. Write some news below the stage, or crash a server.</p>
-      </section>
+      </Section>
     )
   }
   const { round } = settings.pace
@@ -31,16 +30,15 @@ export function Spread({ view, at }: LabProps<GossipView>) {
   return (
     <>
       {all.map((spread) => (
-        <section className="section" key={`${spread.text} ${spread.at[0]}`}>
-          <h3 className="section-title">{spread.text}</h3>
+        <Section key={`${spread.text} ${spread.at[0]}`} title={spread.text}>
           <Curve {...{ spread, round, rounds }} now={at} />
           <p className="gossip-caption">{captionOf(spread)}</p>
-        </section>
+        </Section>
       ))}
-      <section className="section">
+      <Section>
         <p className="gossip-caption">Servers that know, over the time since the first of them.</p>
         <Legend serf={rumours.some(({ pace }) => pace?.mode === 'memberlist')} />
-      </section>
+      </Section>
     </>
   )
 }

@@ -1,6 +1,6 @@
-import { type ReactNode, use } from 'react'
+import type { ReactNode } from 'react'
 import { type ProcessId, who } from '../../../kit/index.ts'
-import { AskWhy, type Box, Mark, Marks } from '../../../ui/index.ts'
+import { type Box, Marks, WhyMark } from '../../../ui/index.ts'
 
 interface Props {
   server: ProcessId
@@ -13,20 +13,16 @@ interface Props {
 
 /** Makes the remains of erased entries a button that asks why they were erased. */
 export function Erased({ server, index, box, children }: Props) {
-  const ask = use(AskWhy)
   const id = `${server}:erased`
   if (index === undefined) return children
+  const label = `${who(server)} has erased entry ${index}`
+  const why = { type: 'item', process: server, name: `erased ${index}` } as const
   return (
     <Marks label="Erased entries" ids={[id]}>
-      <Mark
-        id={id}
-        label={`${who(server)} has erased entry ${index}. Show its causes`}
-        data={{ 'data-erased': `${server}:${index}` }}
-        onPress={() => ask?.({ type: 'item', process: server, name: `erased ${index}` })}
-      >
+      <WhyMark {...{ id, label, why }} data={{ 'data-erased': `${server}:${index}` }}>
         <rect {...box} style={{ fill: 'transparent', stroke: 'none' }} />
         {children}
-      </Mark>
+      </WhyMark>
     </Marks>
   )
 }

@@ -9,7 +9,7 @@ import {
   who,
   type WorldView,
 } from '../../../kit/index.ts'
-import type { Face, Votes } from '../../../ui/index.ts'
+import { type Face, hueColor, type Votes } from '../../../ui/index.ts'
 import { operationText, ROLE_NAMES } from '../narration/labels.ts'
 import type { Part } from '../view-model/membership-actions.ts'
 import { isVoter } from '../protocol/membership/config-entry.ts'
@@ -83,6 +83,13 @@ export function endOf(client: ProcessId, { servers, clients: [ada] }: RaftView, 
 
 export const faceOf = (server: Pick<ServerView, 'role' | 'status'>, isWorried: boolean): Face =>
   server.role === 'leader' ? 'happy' : campaigns(server) ? 'calling' : isWorried ? 'worried' : 'calm'
+
+/** A robot has the colour of its term. A leader is filled and crowned. */
+export const leaderLook = ({ role, hue }: Pick<ServerView, 'role' | 'hue'>) => ({
+  color: hueColor(hue),
+  crowned: role === 'leader',
+  filled: role === 'leader',
+})
 
 /** The id, name and data of an entry's mark, and what *Why?* explains about it. */
 export const entryMark = (server: ProcessId, { index, term, text, committed }: EntryFacts) => ({

@@ -1,15 +1,37 @@
+import type { WorldView } from '../../../features/narration/world-view.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Person } from '../figures/Person.tsx'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { memoByValue } from '../memo-by-value.ts'
 import { useScene } from '../scene/scene-context.ts'
 import { SpeechBubble } from '../speech/SpeechBubble.tsx'
-import type { Speech } from '../speech/speeches.ts'
+import type { Speech, Speeches } from '../speech/speeches.ts'
 import { fitLine } from '../text/fit.ts'
 import { Label, useLeastSize } from '../text/Label.tsx'
 import { Tag, tagWidth } from '../text/Tag.tsx'
 import { Client } from '../verbs/Client.tsx'
 import type { Island } from './islands.ts'
+import type { SiteLayout } from './layout.ts'
+import { isDark } from './site-state.ts'
+
+interface ClientsProps<C> extends Speeches<C> {
+  world: WorldView
+  layout: SiteLayout
+  clients: readonly C[]
+}
+
+/** The clients on their islands. Those of a site share one bubble. */
+export function SiteClients<C extends { id: ProcessId }>(props: ClientsProps<C>) {
+  const { world, layout, clients, speakerOf, speechOf } = props
+  return layout.islands.flatMap((island) => {
+    const here = clients.filter(({ id }) => island.clients.some((one) => one.id === id))
+    const speaker = speakerOf(here)
+    const site = { island, isDark: isDark(world, island.site) }
+    return here.map((one) => (
+      <SiteClient key={one.id} id={one.id} {...site} words={one === speaker ? speechOf(one) : null} />
+    ))
+  })
+}
 
 interface Props {
   id: ProcessId
@@ -20,19 +42,15 @@ interface Props {
 }
 
 /** A client on its island, with its request or its answer. */
-export const SiteClient = memoByValue(function SiteClient({
-  id,
-  island: { clients, land, speech },
-  words,
-  isDark,
-}: Props) {
+const SiteClient = memoByValue(function SiteClient({ id, island, words, ...site }: Props) {
+  const { clients, land, speech } = island
   const { room } = useScene()
   const spot = clients.find((one) => one.id === id)
   if (spot === undefined) return null
   const facing = spot.x < land.x + land.width / 2 ? 'right' : 'left'
   return (
     <g data-speaker={id} data-stage-part="clients">
-      {isDark ? (
+      {site.isDark ? (
         <g transform={`translate(${spot.x} ${spot.y + spot.height / 2})`}>
           <g opacity={0.35}>
             <Person who={spot.name} size={spot.height} facing={facing} hue={null} />

@@ -1,7 +1,6 @@
 import { type MouseEvent, use } from 'react'
-import { AskWhy, type Box, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { AskWhy, type Box, flow, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
 import type { Verdict, verdictRows } from './verdicts.ts'
-import { wrap } from './wrap.ts'
 
 /** Each verdict's words, and its sign as a relative path from the middle of a cell of 20 units. */
 const LOOKS: Readonly<Record<Verdict, readonly [words: string, sign: string]>> = {
@@ -69,7 +68,7 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
       cells.flatMap((cell, j) => (cell === verdict && i !== j ? `M${width * (j + 0.5)} ${20 * i + 10}` : [])),
     )
   const shown = VERDICTS.filter((verdict) => movesOf(verdict).length > 0)
-  const legend = wrap(shown, (verdict) => textWidth(LOOKS[verdict][0], 14, 400) + 22, box.width, 12)
+  const legend = flow(shown, (verdict) => textWidth(LOOKS[verdict][0], 14, 400) + 22, box.width, 12)
   const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
   const cell = Math.min(58, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
   const pitch = Math.min(Math.max(cell, NAMED), (box.width - NAMES) / rows.length)

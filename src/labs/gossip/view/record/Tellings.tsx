@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { type Box, clamp, Label, StagePart, textWidth, useInputs, useShows } from '../../../../ui/index.ts'
+import { type Box, clamp, flow, Label, StagePart, textWidth, useInputs, useShows } from '../../../../ui/index.ts'
 import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
 import { colourOf, newestColour } from '../colours.ts'
 import { serverOf } from '../describe.ts'
@@ -10,7 +10,6 @@ import { Curve } from './Curve.tsx'
 import { Heal, untilHeal } from './Heal.tsx'
 import { type NumberRow, Numbers, SpokenNumbers } from './Numbers.tsx'
 import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
-import { wrap } from './wrap.ts'
 
 const LINE = 19
 const INDENT = 58
@@ -63,7 +62,7 @@ function planOf(props: Props, showsCalls: boolean, sharedColumns: number) {
   const rows = isTiny ? [known] : [known, ...before, ...(omitsCalls || !showsCalls ? [] : calls)]
   const keys = isTiny
     ? []
-    : wrap(
+    : flow(
         [
           ...(earlier.length > 0 ? [{ name: record.name, color: 'currentColor', dash: '' }, ...earlier] : []),
           ...(hasTree && record.learners.some((one) => one.byAntiEntropy)

@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { hueColor, Label, Tag } from '../../../../ui/index.ts'
+import { hueColor, Label, type Size, Tag } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { Strip } from './Strip.tsx'
@@ -44,11 +44,11 @@ function Casing({ width, height, isDisk }: { width: number; height: number; isDi
   )
 }
 
-function State(
-  props: Pick<ServerView, 'term' | 'votedFor' | 'recent'> & { width: number; height: number; isDisk?: boolean },
-) {
-  const { term, votedFor, recent, width, height, isDisk } = props
+type StateProps = Pick<ServerView, 'term' | 'votedFor' | 'recent'> & Size & { isDisk?: boolean }
+
+function State({ term, votedFor, recent, width, height, isDisk = false }: StateProps) {
   const votes = votedFor === null ? ['no vote'] : [`voted for ${who(votedFor)}`, `vote ${who(votedFor)}`]
+  const heads = votes.map((vote) => `term ${term}, ${vote}`)
   // A low strip has room for one line: the entries, or else the vote.
   const isLow = height < 46
   const size = Math.min(19, height * 0.21, width * 0.1)
@@ -56,15 +56,8 @@ function State(
   const pitch = Math.min(78, width / 2 - 4)
   return (
     <>
-      <Casing width={Math.min(width, 230)} height={height - 6} isDisk={isDisk === true} />
-      {!(isLow && recent[0]) && (
-        <Label
-          text={votes.map((vote) => `term ${term}, ${vote}`)}
-          y={isLow ? 0 : -height * 0.19}
-          weight={620}
-          {...{ size, width }}
-        />
-      )}
+      <Casing width={Math.min(width, 230)} height={height - 6} isDisk={isDisk} />
+      {!(isLow && recent[0]) && <Label text={heads} y={isLow ? 0 : -height * 0.19} weight={620} {...{ size, width }} />}
       {recent.length === 0 && !isLow && <Label text="empty log" color="var(--dim)" {...{ y, size }} />}
       {recent.slice(-2).map(({ index, text, hue, synced }, i) => (
         <Tag

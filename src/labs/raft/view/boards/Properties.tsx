@@ -15,22 +15,19 @@ interface Props {
   font: number
 }
 
+const verdictOn = (name: string, broken: readonly string[]) =>
+  broken.includes(name) ? { text: `✕ ${name}`, color: 'var(--bad)' } : { text: `✓ ${name}`, color: 'var(--ok)' }
+
 /** The five safety properties, and whether this run has kept them so far. */
 export function Properties({ broken, box, font }: Props) {
   const showsRules = useShows('rules', false)
   if (showsRules && box.width > 720) return <Proof {...{ broken, box, font }} />
   const rows = PROPERTIES.map(([name, says, rule]) => {
-    const isBroken = broken.includes(name)
-    const [text, color] = isBroken ? [`✕ ${name}`, 'var(--bad)'] : [`✓ ${name}`, 'var(--ok)']
+    const { text, color } = verdictOn(name, broken)
     const about = showsRules ? rule : says
-    const cells: Cell[] =
-      box.width > 520
-        ? [
-            { text, color, anchor: 'start' },
-            { text: about, anchor: 'start' },
-          ]
-        : [{ text, color, note: about, anchor: 'start' }]
-    return { cells, lit: isBroken && color }
+    const head: Cell = { text, color, anchor: 'start' }
+    const cells: Cell[] = box.width > 520 ? [head, { text: about, anchor: 'start' }] : [{ ...head, note: about }]
+    return { cells, lit: broken.includes(name) && color }
   })
   return <Table {...{ box, rows }} size={19} />
 }
@@ -42,22 +39,12 @@ function Proof({ broken, box, font }: Props) {
   const width = (box.width - 3 * GAP) / 4
   return PROPERTIES.map(([name, , rule], i) => {
     const [height, lines] = i < 2 ? [box.height / 2 - 4, 1] : [box.height, 2]
-    const isBroken = broken.includes(name)
+    const x = box.x + Math.max(0, i - 1) * (width + GAP)
     const words = { x: width / 2, width: width - 20, lines, least: i < 2 ? 0 : font }
     return (
-      <g
-        key={name}
-        transform={`translate(${box.x + Math.max(0, i - 1) * (width + GAP)} ${box.y + (i === 1 ? height + 8 : 0)})`}
-      >
+      <g key={name} transform={`translate(${x} ${box.y + (i === 1 ? height + 8 : 0)})`}>
         <Card x={0} y={0} {...{ width, height }} rx={12} />
-        <Label
-          {...words}
-          text={`${isBroken ? '✕' : '✓'} ${name}`}
-          y={height * 0.32}
-          size={font + 2}
-          weight={700}
-          color={isBroken ? 'var(--bad)' : 'var(--ok)'}
-        />
+        <Label {...words} {...verdictOn(name, broken)} y={height * 0.32} size={font + 2} weight={700} />
         <Label {...words} text={rule} y={height * 0.68} size={font} />
         {i < 4 && <Arrow from={{ x: width + 3, y: height / 2 }} to={{ x: width + GAP - 2, y: height / 2 }} width={3} />}
       </g>

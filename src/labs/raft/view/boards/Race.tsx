@@ -14,17 +14,11 @@ export function Race({ view: { servers }, world, sizes }: BridgeProps) {
   return candidates.map(([candidate, sentAt], row) => (
     <Strip key={candidate} title={`${who(candidate)}’s request`} {...{ row, servers, sizes }}>
       {({ id, role }, height) => {
+        const size = Math.min(22, height * 0.28)
         const cell = (words: string[], time: Micros, color: string, isFirst = false) => (
           <>
             <Label {...fit} text={words} y={-height * 0.26} color="var(--dim)" />
-            <Tag
-              {...fit}
-              text={ms(time)}
-              y={height * 0.19}
-              size={Math.min(22, height * 0.28)}
-              color={color}
-              hollow={!isFirst}
-            />
+            <Tag {...fit} text={ms(time)} y={height * 0.19} {...{ size, color }} hollow={!isFirst} />
           </>
         )
         if (id === candidate) return cell(['leaves at'], sentAt, 'var(--accent)')
@@ -33,12 +27,8 @@ export function Race({ view: { servers }, world, sizes }: BridgeProps) {
         const delay = ms(arrival - sentAt)
         if (!showsArrivals) return cell([`delay to ${who(id)}`, 'delay'], arrival - sentAt, 'var(--ink)')
         const isFirst = requests.every(({ to, arrivesAt }) => to !== id || arrivesAt >= arrival)
-        return cell(
-          [`+ ${delay}: ${isFirst ? 'first' : 'second'}`, `+ ${delay}`],
-          arrival,
-          isFirst ? 'var(--ok)' : 'var(--dim)',
-          isFirst,
-        )
+        const words = [`+ ${delay}: ${isFirst ? 'first' : 'second'}`, `+ ${delay}`]
+        return cell(words, arrival, isFirst ? 'var(--ok)' : 'var(--dim)', isFirst)
       }}
     </Strip>
   ))

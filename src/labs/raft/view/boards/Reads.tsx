@@ -6,6 +6,7 @@ import {
   hueSoft,
   inset,
   Label,
+  Plate,
   StagePart,
   Table,
   type TimeLane,
@@ -27,31 +28,20 @@ export function Reads(props: BridgeProps) {
     width: step * view.servers.length - 4,
     height: Math.min(font * 7, below - tall - 22),
   }
+  const value = { size: Math.max(font, tall * 0.5), width: step * 0.8, weight: 700 }
   return (
     <>
       {view.servers.map(({ id, store, hue }, place) => (
         <g key={id} transform={`translate(${first + place * step} ${top + tall / 2})`}>
-          <rect
-            {...{ x: -step * 0.42, y: -tall / 2, width: step * 0.84, height: tall, rx: 10, strokeWidth: 2 }}
-            style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
-          />
-          <Label
-            text={store.at(-1)?.join(' = ') ?? '–'}
-            size={Math.max(font, tall * 0.5)}
-            width={step * 0.8}
-            weight={700}
-          />
+          <Plate width={step * 0.84} height={tall} rx={10} fill={hueSoft(hue)} stroke={hueColor(hue)} />
+          <Label text={store.at(-1)?.join(' = ') ?? '–'} {...value} />
         </g>
       ))}
-      <StagePart name="order" usually={false}>
-        <Order {...props} box={box} />
-      </StagePart>
-      <StagePart name="lease" usually={false}>
-        <Leases {...props} box={box} />
-      </StagePart>
-      <StagePart name="check" usually={false}>
-        <Check {...props} box={box} />
-      </StagePart>
+      {Object.entries({ order: Order, lease: Leases, check: Check }).map(([name, Part]) => (
+        <StagePart key={name} name={name} usually={false}>
+          <Part {...props} box={box} />
+        </StagePart>
+      ))}
     </>
   )
 }
@@ -90,16 +80,11 @@ function Check({ view: { servers, clients }, sizes: { first, step, font }, box }
     <>
       <Card {...box} rx={12} />
       {servers.map((server, place) => {
-        const isYes = confirmers.includes(server.id)
+        const look = confirmers.includes(server.id)
+          ? { text: '✓ yes', size: font + 5, weight: 700, color: 'var(--ok)' }
+          : { text: ['no reply', '?'], size: font, weight: 450, color: 'var(--dim)' }
         return (
-          <Label
-            key={server.id}
-            text={isYes ? '✓ yes' : ['no reply', '?']}
-            {...{ x: first + place * step, y: box.y + box.height * 0.28, width: step - 6 }}
-            size={isYes ? font + 5 : font}
-            weight={isYes ? 700 : 450}
-            color={isYes ? 'var(--ok)' : 'var(--dim)'}
-          />
+          <Label key={server.id} {...look} x={first + place * step} y={box.y + box.height * 0.28} width={step - 6} />
         )
       })}
       <Label

@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { Arrow, bent, type Box, Card, hueColor, Label, Tag } from '../../../../ui/index.ts'
+import { Arrow, bent, type Box, Card, hueColor, Label, polar, Tag } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns } from '../../view-model/reach.ts'
 
@@ -13,10 +13,7 @@ const ROLES = [
 function Retry({ x, y, width, font }: Record<'x' | 'y' | 'width' | 'font', number>) {
   return (
     <>
-      <Arrow
-        head={7}
-        route={(share) => ({ x: x + 13 * Math.cos(share * Math.PI), y: y + 17 * Math.sin(share * Math.PI) })}
-      />
+      <Arrow head={7} route={(share) => polar({ x, y }, share * Math.PI, 13, 17)} />
       <Label text={['timer runs out again', 'timeout']} x={x + 19} y={y + 9} anchor="start" size={font} width={width} />
     </>
   )
@@ -32,6 +29,7 @@ export function Roles({ servers, box, font }: { servers: readonly ServerView[]; 
   const pitch = (box.width - width) / 2 - margin
   const drop = Math.min(30, (box.height - height - 12) / 2)
   const top = box.y + (box.height - height - 2 * drop - 12) / 2
+  const between = { x: width + 6, y: height * 0.6 - 16, width: pitch - width - 12, height: 0 }
   const back = (place: number, text: readonly string[]) => {
     const from = box.x + margin + place * pitch + width * (place * 0.5 - 0.25)
     const to = box.x + margin + width * (1.5 - place * 0.7)
@@ -67,13 +65,7 @@ export function Roles({ servers, box, font }: { servers: readonly ServerView[]; 
           {onward && (
             <>
               <Arrow from={{ x: width + 4, y: height * 0.6 }} to={{ x: pitch - 4, y: height * 0.6 }} />
-              <Label
-                text={onward}
-                x={(width + pitch) / 2}
-                y={height * 0.6 - 16}
-                size={font}
-                width={pitch - width - 12}
-              />
+              <Label text={onward} box={between} size={font} />
             </>
           )}
         </g>

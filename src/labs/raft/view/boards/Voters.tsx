@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { hueColor, hueSoft, Label, Tag, useShows } from '../../../../ui/index.ts'
+import { hueColor, hueSoft, Label, Plate, Tag, useShows } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { reachedBy } from '../../view-model/reach.ts'
 import type { BridgeProps } from '../part-props.ts'
@@ -66,19 +66,17 @@ function Band(props: BridgeProps & { pitch: number; age: Age; voters: readonly s
   const color = hueColor(hue)
   const left = Math.min(...xs) - pad
   const right = Math.max(...xs) + pad
+  const name = age === 'New' && outgoing.length > 0 ? 'AND new' : age
   const own = places.flatMap(({ id, x }) =>
     users.some((one) => one.id === id) && (voters.includes(id) || users.length === 1) ? x : [],
   )
   return (
     <>
-      <rect
-        x={left}
-        y={2}
-        width={right - left}
-        height={r * 2.6}
+      <Plate
+        box={{ x: left, y: 2, width: right - left, height: r * 2.6 }}
         rx={r * 1.3}
-        strokeWidth={2}
-        style={{ fill: hueSoft(hue), stroke: color }}
+        fill={hueSoft(hue)}
+        stroke={color}
       />
       {places.map(({ id, x }) =>
         voters.includes(id) ? (
@@ -89,11 +87,7 @@ function Band(props: BridgeProps & { pitch: number; age: Age; voters: readonly s
       )}
       <Label
         className="raft-outlined"
-        text={verdictOf(
-          age === 'New' && outgoing.length > 0 ? 'AND new' : age,
-          voters.length,
-          showsMajority ? reached.length : null,
-        )}
+        text={verdictOf(name, voters.length, showsMajority ? reached.length : null)}
         x={Math.max(first + step * 0.6, ((own[0] ?? left) + (own.at(-1) ?? right)) / 2)}
         y={y + r * 1.3 + font}
         size={font + 4}

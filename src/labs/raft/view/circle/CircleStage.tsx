@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import { type Flying, sidesOf, type WorldView, who } from '../../../../kit/index.ts'
 import {
   Card,
@@ -15,9 +14,9 @@ import {
   StageControls,
   useInputs,
   useIsOnStage,
+  useLayout,
 } from '../../../../ui/index.ts'
 import { isCut } from '../../view-model/reach.ts'
-import { outsidersOf } from '../../view-model/retired.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { ofRepair } from '../rows/remarks.ts'
 import { NETWORK } from '../sandbox/parts.ts'
@@ -41,8 +40,8 @@ const least = (narrow: boolean) => ({ width: narrow ? 350 : 680, height: 340, is
 
 /** The servers in a circle, where each link has its own line, beside their logs. */
 export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
-  const { view, world, at, playing, isFast, isFree, guide } = props
-  const ids = view.servers.map(({ id }) => id).join()
+  const { view, world, isFast, isFree, guide } = props
+  const ids = view.servers.map(({ id }) => id)
   const top = rulesOf(view, world).length > 0 ? 20 : 0
   const hasNetwork = useIsOnStage(NETWORK) && isFree
   const isRepairing = !isFast && view.servers.some((server) => ofRepair(server, view))
@@ -51,10 +50,10 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
       {...props}
       label="The cluster as a circle"
       className="raft-stage raft-circle"
-      layout={useLayout(ids, top, hasNetwork, isRepairing)}
+      layout={useLayout(layOut, ids, top, hasNetwork, isRepairing)}
       least={least}
       island="none"
-      message={(flight, layout) => messageOf(flight, view, world, layout as CircleLayout)}
+      message={(flight, layout) => messageOf(flight, view, world, layout)}
       under={(layout, room) => <Ground {...{ view, world, layout, room }} />}
       over={(layout, { narrow }) => isFree && <Tools {...{ view, world, layout, narrow }} isLed={guide === 'beats'} />}
     >
@@ -62,15 +61,13 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
         <>
           <Links world={world} />
           <Servers
-            {...{ view, world, layout }}
+            {...props}
+            layout={layout}
             picture="circle"
-            outside={outsidersOf(view)}
             isFree
-            bare={false}
-            at={playing ? null : at}
-            tagOf={(server) => (isFast ? null : tagOf(server, world))}
+            tagOf={(one) => (isFast ? null : tagOf(one, world))}
           />
-          <People {...{ view, world, layout, isFast }} isStaged={false} isScripted={guide === 'script'} />
+          <People {...props} layout={layout} />
           <RuleLine {...{ view, world }} x={14} y={15} anchor="start" width={layout.area.width - 20} size={14} />
           {layout.record && (
             <NextPaint defers={isFast}>
@@ -92,14 +89,10 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
   )
 }
 
-const useLayout = (ids: string, top: number, hasNetwork: boolean, isRepairing: boolean) =>
-  useCallback(
-    (room: Room) => {
-      const layout = layOutCircle(room, ids.split(','), top, isRepairing)
-      return { ...layout, namedFaults: hasNetwork && layout.unfolded > 1 ? NETWORK : [] }
-    },
-    [ids, top, hasNetwork, isRepairing],
-  )
+function layOut(room: Room, ids: string[], top: number, hasNetwork: boolean, isRepairing: boolean) {
+  const layout = layOutCircle(room, ids, top, isRepairing)
+  return { ...layout, namedFaults: hasNetwork && layout.unfolded > 1 ? NETWORK : [] }
+}
 
 function Ground({ view, world, layout, room }: PartProps<CircleLayout> & { room: Room }) {
   const { ring, sizes } = layout

@@ -85,6 +85,7 @@ export const Record = memo(function Record(props: Props) {
 
 function RowName({ server: { id, role, status }, cells }: { server: ServerView; cells: Box }) {
   const more = roomForNames(14)
+  const color = status === 'down' ? 'var(--dim)' : undefined
   return (
     <g aria-hidden="true" transform={`translate(${cells.x} ${cells.y + cells.height / 2})`}>
       {role === 'leader' && <Crown x={-39 - more} y={5} size={0.4} color="#eeb027" />}
@@ -93,7 +94,7 @@ function RowName({ server: { id, role, status }, cells }: { server: ServerView; 
         x={-16 - more / 2}
         size={more > 0 ? 14 : 17}
         weight={700}
-        color={status === 'down' ? 'var(--dim)' : undefined}
+        color={color}
       />
     </g>
   )
@@ -115,17 +116,11 @@ function Logs(props: Props) {
           const remark = repairs.get(server.id)
           const line = { ...cells, y: cells.y + cells.height + below - 2, height: REPAIR_LINE }
           const markers = { ...cells, y: cells.y + cells.height - 1, height: below - 2 }
+          const band = { x: cells.x - namesWidth() + 4, y: cells.y - pad, width: cells.width + namesWidth() }
           const progress = followers?.find(({ id }) => id === server.id)
           return (
             <g key={server.id} data-row={server.id}>
-              <rect
-                className="raft-band"
-                x={cells.x - namesWidth() + 4}
-                y={cells.y - pad}
-                width={cells.width + namesWidth()}
-                height={height + below + pad - 1}
-                rx={10}
-              />
+              <rect className="raft-band" {...band} height={height + below + pad - 1} rx={10} />
               <g opacity={server.status === 'down' ? 0.6 : undefined}>
                 <Entries {...{ server, view, columns, isFast }} box={cells} />
               </g>

@@ -44,6 +44,7 @@ export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number,
   const floor = arena.height - (hasPeople ? 48 : PORTRAITS)
   const person = hasPeople ? 78 : 0
   const stands = [standAt(1, arena, floor, person), standAt(-1, arena, floor, person)] as const
+  const bridge = { first: 0, floor, shelf: 44, below: arena.height - floor, piers: [] }
   return {
     spots,
     ring,
@@ -51,19 +52,7 @@ export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number,
     isPair,
     tools,
     area,
-    sizes: {
-      width: arena.width,
-      size,
-      step,
-      first: 0,
-      floor,
-      shelf: 44,
-      below: arena.height - floor,
-      person,
-      font,
-      piers: [],
-      stands,
-    },
+    sizes: { width: arena.width, size, step, font, person, stands, ...bridge },
     unfolded: room.narrow ? 0 : tools.width >= 520 ? 3 : 1,
     isRow: false,
     labels: places.map(({ x, y, words }) => ({ x: x + words.x, y: y + words.y, width: step, height: WORDS })),
@@ -99,12 +88,8 @@ function divide({ width, height, narrow }: Room, count: number, isRepairing: boo
   }
   const x = Math.round(width * 0.57)
   const record = { x, y: 8, width: width - x - 8, height: height - TOOLS - 12 }
-  return {
-    arena: { x: 0, y: 0, width: x, height },
-    record,
-    isPair: false,
-    tools: { ...record, y: height - 38, height: 38 },
-  }
+  const tools = { ...record, y: height - 38, height: 38 }
+  return { arena: { x: 0, y: 0, width: x, height }, record, isPair: false, tools }
 }
 
 /** The largest ellipse that leaves room for the words outside it, and for the clients' corners. */

@@ -50,6 +50,7 @@ export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: Lab
   const box = { x: 0, y: 0, width: width / scale, height: 22 + PITCH * view.servers.length }
   const { firstIndex: first, lastIndex } = view
   const [from, to, all] = [first, Math.min(lastIndex, first + columns - 1), lastIndex].map((n) => NUMBERS.format(n))
+  const logs = logsOf(view)
   const extent = `${from} to ${to} of ${all}`
   return (
     <section className="section raft-logs" aria-label="Replicated log">
@@ -60,13 +61,7 @@ export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: Lab
       <div ref={frame}>
         <svg width="100%" height={box.height * scale} viewBox={`0 0 ${box.width} ${box.height}`}>
           {width > 0 && (
-            <Logs
-              logs={logsOf(view)}
-              {...{ box, first, selected, onSelect }}
-              length={columns}
-              direction="right"
-              isHeaded
-            />
+            <Logs {...{ logs, box, first, selected, onSelect }} length={columns} direction="right" isHeaded />
           )}
         </svg>
       </div>
@@ -106,9 +101,8 @@ function useWheel(frame: RefObject<HTMLElement | null>, onTurn: (entries: number
   })
   // React listens to the wheel passively, and so could not keep the page from scrolling too.
   useEffect(() => {
-    const element = frame.current
-    const listen = (event: WheelEvent) => turn(event)
-    element?.addEventListener('wheel', listen, { passive: false })
-    return () => element?.removeEventListener('wheel', listen)
+    const listening = new AbortController()
+    frame.current?.addEventListener('wheel', (event) => turn(event), { passive: false, signal: listening.signal })
+    return () => listening.abort()
   }, [frame])
 }

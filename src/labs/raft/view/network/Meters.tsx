@@ -8,7 +8,7 @@ import {
   hueSoft,
   inset,
   Label,
-  middleOf,
+  Plate,
   row,
   type TimeLane,
   TimeLanes,
@@ -149,8 +149,8 @@ export function Elections({ view, layout, at }: MeterProps) {
             const text = cell.width > layout.font * 1.9 ? `${i + 1}` : ''
             return (
               <g key={cell.x}>
-                <rect {...block} rx={6} strokeWidth={2} style={{ fill: hueSoft(hue), stroke: hueColor(hue) }} />
-                <Label text={text} {...middleOf(block)} size={layout.font} width={block.width} weight={660} />
+                <Plate box={block} rx={6} fill={hueSoft(hue)} stroke={hueColor(hue)} />
+                <Label text={text} box={block} size={layout.font} weight={660} />
               </g>
             )
           })

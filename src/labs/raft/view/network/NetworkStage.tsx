@@ -1,8 +1,6 @@
-import { useCallback } from 'react'
 import { type Flying, formatDuration, type Micros, ms, who } from '../../../../kit/index.ts'
 import {
   Bubble,
-  hueColor,
   Label,
   type LabProps,
   type Look,
@@ -14,13 +12,15 @@ import {
   Scene,
   Server,
   StagePart,
-  type Standing,
+  Stroke,
+  useAskedPart,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import { factsOf, isReply } from '../../view-model/message-facts.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { campaigns, isLonely } from '../../view-model/reach.ts'
-import { conditionOf, describeServer, faceOf } from '../describe.ts'
+import { conditionOf, describeServer, faceOf, leaderLook } from '../describe.ts'
 import { HEART, TICK } from '../stage/icons.ts'
 import { Heartbeats } from './Heartbeats.tsx'
 import { Elections, type MeterProps, Timeout, Traffic, Waits } from './Meters.tsx'
@@ -43,23 +43,19 @@ const least = (narrow: boolean) => (narrow ? { width: 320, height: 320 } : { wid
 /** What the network costs: a client and a few servers, the links between them, and one meter. */
 export function NetworkStage(props: LabProps<RaftView>) {
   const { view, world, at } = props
-  const hasMeter = useHasMeter()
+  const hasMeter = useAskedPart(Object.keys(METERS)) !== undefined
   const hasIntruder = useShows('intruder', false)
   const hasQueues = useShows('queues', false)
-  const latencies = view.network.latencies.map((latency) => latency ?? USUAL).join()
-  const layoutFor = useCallback(
-    (room: Room, all: readonly Standing[]) => layOutNetwork(room, all, latencies.split(',').map(Number), hasMeter),
-    [latencies, hasMeter],
-  )
+  const latencies = view.network.latencies.map((latency) => latency ?? USUAL)
   return (
     <Scene
       {...props}
       label="The network"
       className="raft-stage"
-      layout={layoutFor}
+      layout={useLayout(layOutNetwork, latencies, hasMeter)}
       least={least}
       message={(flight, layout) =>
-        hasQueues && flight.arrivesAt > at + QUEUED ? null : lookOf(flight, view, layout as NetworkLayout, hasIntruder)
+        hasQueues && flight.arrivesAt > at + QUEUED ? null : lookOf(flight, view, layout, hasIntruder)
       }
       under={(layout, room) => (
         <>
@@ -114,8 +110,7 @@ function Links({ view: { servers }, world, layout }: Props) {
   ]
   return links.map(([from, to]) => {
     const route = layout.route?.(from, to)
-    const style = { stroke: 'var(--dim)', strokeWidth: width, strokeLinecap: 'round' } as const
-    return route && <path key={from + to} d={pathOf(route)} fill="none" opacity={0.3} style={style} />
+    return route && <Stroke key={from + to} d={pathOf(route)} width={width} opacity={0.3} />
   })
 }
 
@@ -158,7 +153,7 @@ function Intruder({ layout: { xs, floor, size, font }, room }: { layout: Network
 }
 
 function Host({ server, view, world, layout }: Props & { server: ServerView }) {
-  const { id, role, status, term, hue, store } = server
+  const { id, role, status, term, store } = server
   const { size, font, pitch } = layout
   const isLeader = role === 'leader'
   const isDown = status === 'down'
@@ -170,14 +165,7 @@ function Host({ server, view, world, layout }: Props & { server: ServerView }) {
   const face = faceOf(server, isLonely(server, view, world))
   return (
     <Server id={id} label={describeServer(view, world, id)} data={{ 'data-role': role ?? 'none' }}>
-      <Machine
-        {...{ size, face }}
-        color={hueColor(hue)}
-        text={held ?? id}
-        {...(who(id) !== id && { id })}
-        crowned={isLeader}
-        filled={isLeader}
-      />
+      <Machine {...{ size, face }} {...leaderLook(server)} text={held ?? id} {...(who(id) !== id && { id })} />
       {administrator && (
         <Person x={Math.min(size * 0.72, pitch * 0.36)} y={size / 2} size={size} who={administrator} facing="left" />
       )}
@@ -205,7 +193,7 @@ function Distances({ view: { network, servers }, layout: { xs, floor, font } }: 
     return (
       latency !== null && (
         <g key={id}>
-          <path d={d} fill="none" strokeWidth={1.5} style={{ stroke: 'var(--dim)' }} />
+          <Stroke d={d} width={1.5} />
           <Label text={formatDuration(latency)} {...{ x, y }} size={font} weight={660} />
         </g>
       )
@@ -240,14 +228,4 @@ function Queues({ view: { network, servers }, world, layout, at }: MeterProps) {
       </g>
     )
   })
-}
-
-function useHasMeter(): boolean {
-  return [
-    useShows('waits', false),
-    useShows('traffic', false),
-    useShows('elections', false),
-    useShows('timeout', false),
-    useShows('heartbeats', false),
-  ].includes(true)
 }

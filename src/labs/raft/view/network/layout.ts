@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { type Micros, ms, type ProcessId } from '../../../../kit/index.ts'
 import { arcOver, type Box, clamp, type Layout, type Room, type Spot, type Standing } from '../../../../ui/index.ts'
 
@@ -19,9 +20,9 @@ const ACROSS: Micros = ms(100)
 /** A row on the ground in which distance stands for latency, over a meter. All clients share one place. */
 export function layOutNetwork(
   { width, height, narrow }: Room,
-  processes: readonly Standing[],
   latencies: readonly Micros[],
   hasMeter: boolean,
+  processes: readonly Standing[],
 ): NetworkLayout {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const font = narrow ? 13 : height > 380 ? 17 : 14
@@ -30,10 +31,7 @@ export function layOutNetwork(
   const pitch = Math.min(190, (width - 16) / (ids.length + (narrow ? 1.5 : 2.5)))
   const size = Math.round(Math.min(pitch * 0.66, floor * 0.42))
   const spare = width - (narrow ? 8 : 120) - pitch * (ids.length + 1)
-  const total = Math.max(
-    ACROSS,
-    latencies.reduce((sum, one) => sum + one, 0),
-  )
+  const total = Math.max(ACROSS, sum(latencies))
   const offsets = [0]
   for (const latency of latencies) offsets.push((offsets.at(-1) ?? 0) + pitch + (spare * latency) / total)
   const xs = offsets.map((offset) => offset + (width - (offsets.at(-1) ?? 0)) / 2)

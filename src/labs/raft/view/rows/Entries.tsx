@@ -1,18 +1,16 @@
-import { useContext } from 'react'
 import { who } from '../../../../kit/index.ts'
 import {
   Appear,
-  AskWhy,
   type Box,
   hueColor,
   hueInk,
   hueSoft,
   Label,
-  Mark,
   memoByValue,
   Presence,
   type Size,
   useShows,
+  WhyMark,
 } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -85,9 +83,8 @@ type EntryProps = EntryView & Size & { server: string; hasSerial: boolean; isSha
 /** Where room is short, the term is a bare number, as in Figure 7 of the paper. */
 const Entry = memoByValue(function Entry(props: EntryProps) {
   const { server, term, kind, hue, committed, isShaded, hasSerial, client, serial, width, height } = props
-  const ask = useContext(AskWhy)
   const text = plainText(props.text)
-  const { why, ...mark } = entryMark(server, { ...props, text })
+  const mark = entryMark(server, { ...props, text })
   const isBelow = kind !== 'given' && height >= 34 && width >= (kind === 'noop' ? 48 : 38)
   const isBeside = kind !== 'given' && !isBelow && width >= 54
   const isSpelled = isBelow ? width >= 56 : width >= SPELLED + (isBeside ? 40 : 0)
@@ -106,7 +103,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
     weight: isSpelled ? 680 : 400,
   }
   return (
-    <Mark {...mark} label={`${mark.label}. Show its causes`} onPress={() => ask?.(why)}>
+    <WhyMark {...mark}>
       <title>{mark.label}</title>
       <rect
         className="raft-cell"
@@ -123,7 +120,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
       />
       {isBelow && <Label {...words} y={height * 0.2} width={width - 3} />}
       {isBeside && <Label {...words} x={indent / 2 - 1} width={width - indent + 1} />}
-    </Mark>
+    </WhyMark>
   )
 })
 

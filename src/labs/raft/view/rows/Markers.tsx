@@ -8,17 +8,15 @@ const Flag = ({ height }: { height: number }) => <path className="raft-commit" d
 const Pointer = ({ size }: { size: number }) => (
   <path className="raft-next" d={`M0 1l${size * 0.62} ${size}h${size * -1.24}z`} />
 )
-const Swatch = ({ term = '', look }: { term?: string; look?: 'solid' | 'dashed' }) => (
+const SWATCHES = {
+  plain: { fill: 'var(--panel)' },
+  dashed: { fill: 'var(--panel)', strokeDasharray: '3 2' },
+  solid: { fill: 'var(--grey)' },
+}
+
+const Swatch = ({ term = '', look = 'plain' }: { term?: string; look?: keyof typeof SWATCHES }) => (
   <>
-    <rect
-      x={-10}
-      y={-4}
-      width={17}
-      height={18}
-      rx={4}
-      strokeDasharray={look === 'dashed' ? '3 2' : undefined}
-      style={{ fill: look === 'solid' ? 'var(--grey)' : 'var(--panel)', stroke: 'var(--grey)' }}
-    />
+    <rect x={-10} y={-4} width={17} height={18} rx={4} stroke="var(--grey)" {...SWATCHES[look]} />
     <Label text={term} x={-1.5} y={5} size={13} weight={700} />
   </>
 )
@@ -26,10 +24,13 @@ const Bar = ({ from, to }: { from: number; to: number }) => <path className="raf
 
 type MarkersProps = { server: ServerView; progress: FollowerView | undefined; boxes: RowBoxes; columns: Columns }
 
+const WORDS = { y: 15, size: 14, weight: 640 }
+
 /** A server's commitIndex, and the leader's matchIndex and nextIndex for it. */
 export function Markers({ server, progress, boxes: { cells, markers }, columns }: MarkersProps) {
   const commit = xOf(columns, server.commitIndex + 0.5)
   const hasWords = markers.height > 20
+  const anchor = commit - cells.x > 110 ? 'end' : 'start'
   const hasProgress = [useShows('match-index'), useShows('next-index')].includes(true) && progress !== undefined
   return (
     <>
@@ -38,13 +39,7 @@ export function Markers({ server, progress, boxes: { cells, markers }, columns }
           <Move x={commit} y={cells.y}>
             <Flag height={cells.height} />
             {hasWords && !hasProgress && (
-              <Label
-                text={`commitIndex ${server.commitIndex}`}
-                y={cells.height + 14}
-                anchor={commit - cells.x > 110 ? 'end' : 'start'}
-                size={14}
-                weight={640}
-              />
+              <Label {...WORDS} text={`commitIndex ${server.commitIndex}`} y={cells.height + 14} anchor={anchor} />
             )}
           </Move>
         )}
@@ -62,14 +57,14 @@ export function Progress(props: { progress: FollowerView; box: Box; columns: Col
   const showsNext = useShows('next-index')
   const isBefore = box.x + box.width - next < 96
   const free = showsNext ? next - (isBefore ? 106 : 12) - box.x : box.width
-  const words = { y: 15, size: 14, weight: 640 }
+  const beside = isBefore ? ({ x: -12, anchor: 'end' } as const) : ({ x: 12, anchor: 'start' } as const)
   return (
     <g data-progress={id} transform={`translate(0 ${box.y})`}>
       <StagePart name="match-index">
         {match > box.x && <Bar from={box.x + 4} to={match - 4} />}
         {hasWords && free > 64 && (
           <Label
-            {...words}
+            {...WORDS}
             text={[`matchIndex ${matchIndex}`, `match ${matchIndex}`]}
             x={Math.max(box.x + 4, showsNext ? 0 : match - 100)}
             anchor="start"
@@ -81,16 +76,7 @@ export function Progress(props: { progress: FollowerView; box: Box; columns: Col
       <StagePart name="next-index">
         <Move x={next} y={1}>
           <Pointer size={Math.min(14, box.height - 1)} />
-          {hasWords && (
-            <Label
-              {...words}
-              y={14}
-              text={`nextIndex ${nextIndex}`}
-              x={isBefore ? -12 : 12}
-              anchor={isBefore ? 'end' : 'start'}
-              color="var(--accent)"
-            />
-          )}
+          {hasWords && <Label {...WORDS} {...beside} y={14} text={`nextIndex ${nextIndex}`} color="var(--accent)" />}
         </Move>
       </StagePart>
     </g>

@@ -68,10 +68,9 @@ function Words({ remark, box, font }: Props) {
     <Label
       key={text}
       text={room === 1 ? [text, remark.lines[0] ?? ''] : text}
-      x={box.x}
+      box={box}
       y={box.y + box.height / 2 + (i - (lines.length - 1) / 2) * leading}
       anchor="start"
-      width={box.width}
       size={leading > LINE + 4 ? font + (i === 0 ? 4 : 2) : font}
       weight={i === 0 ? 660 : 420}
       color={i === 0 ? remark.color : undefined}
@@ -98,14 +97,7 @@ function Sorted({ numbers, box, font }: Omit<Props, 'remark'> & { numbers: reado
   const pitch = Math.min(52, box.width / numbers.length)
   return (
     <>
-      <Label
-        text="Confirmed up to index, sorted"
-        x={box.x}
-        y={box.y + box.height * 0.22}
-        anchor="start"
-        size={font}
-        width={box.width}
-      />
+      <Label text="Confirmed up to index, sorted" box={box} y={box.y + box.height * 0.22} anchor="start" size={font} />
       {[...numbers.entries()].map(([place, index]) => (
         <Tag
           key={place}

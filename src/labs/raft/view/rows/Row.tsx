@@ -5,16 +5,18 @@ import {
   Label,
   Machine,
   memoByValue,
+  row,
   Server,
   StagePart,
   Tag,
+  useAskedPart,
   useShows,
   fitName,
 } from '../../../../ui/index.ts'
 import { savedVoteOf } from '../../view-model/ballots.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { holds, isSaving } from '../../view-model/reach.ts'
-import { describeServer, faceOf } from '../describe.ts'
+import { describeServer, faceOf, leaderLook } from '../describe.ts'
 import { dataOf, roleWords } from '../stage/RaftMark.tsx'
 import { Check, Ring } from './Check.tsx'
 import type { Columns } from './columns.ts'
@@ -32,7 +34,7 @@ interface RowProps extends PartProps<RowsLayout> {
   isFast: boolean
 }
 
-const KINDS = ['stores', 'sessions', 'disks', 'winners', 'decisions'] as const
+const KINDS = ['stores', 'sessions', 'disks', 'winners'] as const
 
 const isConfirmed = ({ id, decided }: ServerView, { servers }: RaftView): boolean =>
   decided?.type === 'stored' &&
@@ -40,14 +42,8 @@ const isConfirmed = ({ id, decided }: ServerView, { servers }: RaftView): boolea
 
 /** The remark that the beat asks for, and the name of its part. */
 function useRemark({ server, view, world, isFast }: RowProps): [string | undefined, Remark | null] {
-  const shown = [
-    useShows('stores', false),
-    useShows('sessions', false),
-    useShows('disks', false),
-    useShows('winners', false),
-    useShows('decisions', !isFast),
-  ]
-  const kind = KINDS[shown.indexOf(true)]
+  const hasDecisions = useShows('decisions', !isFast)
+  const kind = useAskedPart(KINDS) ?? (hasDecisions ? 'decisions' : undefined)
   const marks = { hasCommit: useShows('commit-index'), hasNext: useShows('next-index') }
   const counts = useShows('counts') && kind === 'decisions' ? REMARKS.counts(server) : null
   const held = useShows('held', false) && REMARKS.held(server, view, world)
@@ -72,11 +68,9 @@ export function Row(props: RowProps) {
       {boxes.id && (
         <Label
           text={fitName(server.id, boxes.id.width, layout.font)}
-          x={boxes.id.x}
-          y={boxes.id.y + boxes.id.height / 2}
+          box={boxes.id}
           anchor="start"
           size={19}
-          width={boxes.id.width}
           weight={700}
         />
       )}
@@ -106,18 +100,15 @@ export function Row(props: RowProps) {
 }
 
 export function Robot({ server, view, world, layout }: Omit<RowProps, 'columns' | 'isFast'>) {
-  const { id, role, hue, decided } = server
-  const leads = role === 'leader'
+  const { id, decided } = server
   const face = faceOf(server, decided?.type === 'mismatch')
   return (
     <Server id={id} label={describeServer(view, world, id)} data={dataOf(server, id === view.leader)}>
       <Figure
         {...{ id, face }}
+        {...leaderLook(server)}
         size={layout.robot}
-        color={hueColor(hue)}
         text={layout.rows.get(id)?.id ? '' : who(id)}
-        crowned={leads}
-        filled={leads}
       />
     </Server>
   )
@@ -147,19 +138,15 @@ function Overlap({ server, view, box }: Pick<RowProps, 'server' | 'view'> & { bo
   const leader = view.servers.find(({ id }) => id === view.leader)
   const entry = leader?.recent.findLast(({ term }) => term < leader.term)
   if (leader === undefined || entry === undefined) return null
-  const place = { y: box.y + box.height / 2, width: box.width / 2, size: Math.min(18, box.height - 10) }
+  const size = Math.min(18, box.height - 10)
+  const [left, right] = row(box, 2) as [Box, Box]
   return (
     <>
       {holds(server, entry) && !isSaving(server, entry) && (
-        <Tag {...place} x={box.x + box.width * 0.25} text={`stored entry ${entry.index}`} color={hueColor(entry.hue)} />
+        <Tag box={left} size={size} text={`stored entry ${entry.index}`} color={hueColor(entry.hue)} />
       )}
       {server.term === leader.term && savedVoteOf(server) === leader.id && (
-        <Tag
-          {...place}
-          x={box.x + box.width * 0.75}
-          text={`voted for ${who(leader.id)}`}
-          color={hueColor(leader.hue)}
-        />
+        <Tag box={right} size={size} text={`voted for ${who(leader.id)}`} color={hueColor(leader.hue)} />
       )}
     </>
   )

@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { serialOf, who, whoAll } from '../../../../kit/index.ts'
 import {
   type Box,
@@ -8,12 +8,12 @@ import {
   Label,
   type LabProps,
   Marks,
+  middleOf,
   Portrait,
-  type Room,
   Scene,
-  type Standing,
   StagePart,
   Tag,
+  useLayout,
   useMarkedFaults,
   useShows,
   useSpeeches,
@@ -43,22 +43,18 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree:
   const [chosen, choose] = useState<number | null>(null)
   const showsMessages = useShows('messages') || playing
   const hasMarkers = [useShows('commit-index'), useShows('match-index'), useShows('next-index')].includes(true)
-  const hasNotes = useShows('notes')
-  const layOut = useCallback(
-    (room: Room, processes: readonly Standing[]) => layOutRows(room, processes, hasMarkers, hasNotes, isFree),
-    [hasMarkers, hasNotes, isFree],
-  )
+  const parts = { hasMarkers, hasNotes: useShows('notes'), hasSwitches: isFree }
   const columnsIn = ({ ruler }: RowsLayout) => columnsOf(view, ruler, chosen)
   return (
     <Scene
       {...props}
       label="The servers and their logs"
       className={`raft-stage raft-rows${showsMessages ? '' : ' raft-still'}`}
-      layout={layOut}
+      layout={useLayout(layOutRows, parts)}
       cuts="own"
       over={({ isWide }) => isFree && <Switches isNamed={isWide} />}
       least={() => ({ width: 320, height: 66 + 28 * view.servers.length, isRigid: true })}
-      message={(flight, layout) => lookOf(flight, view, world, layout as RowsLayout, columnsIn(layout as RowsLayout))}
+      message={(flight, layout) => lookOf(flight, view, world, layout, columnsIn(layout))}
       under={(layout, { width, height }) => (
         <>
           <rect className="raft-desk" {...{ width, height }} />
@@ -121,23 +117,12 @@ function Cuts({ view, world, layout, isFree }: Parts & { isFree: boolean }) {
     .slice(1)
     .map(({ from }) => {
       const { x, y, width } = layout.rows.get(view.servers[from]?.id ?? '')?.band ?? layout.ruler
+      const start = { x, y: y - 2 }
+      const right = layout.isWide ? layout.ruler.x + layout.ruler.width : x + width
       return (
         <g key={from}>
-          <Wall
-            line={[
-              { x, y: y - 2 },
-              { x: x + width, y: y - 2 },
-            ]}
-          />
-          <Tag
-            text="cut"
-            x={layout.isWide ? layout.ruler.x + layout.ruler.width : x + width}
-            y={y - 2}
-            size={13}
-            anchor="end"
-            color="var(--bad)"
-            hollow
-          />
+          <Wall line={[start, { ...start, x: x + width }]} />
+          <Tag text="cut" x={right} y={start.y} size={13} anchor="end" color="var(--bad)" hollow />
         </g>
       )
     })
@@ -152,18 +137,16 @@ function Foot({ view, world, layout, isFast, isBare }: Parts & { isFast: boolean
   const serial = useShows('sessions', false) && client?.asking ? `, request ${serialOf(client.asking.id)}` : ''
   const words = useShows('clients', !isFast) && client && speechOf(client)
   const said = client && words && `${who(client.id)}${serial}: ${words.title[0]}`
-  const y = box.y + box.height / 2
+  const line = { ...box, x: box.x + 40, width: box.width - 44 }
   return (
     <>
       {client && words && said && (
         <g data-stage-part="clients" data-client={client.id} data-verdict={words.verdict}>
-          <Portrait who={who(client.id)} x={box.x + 16} y={y} r={16} />
+          <Portrait who={who(client.id)} x={box.x + 16} y={middleOf(box).y} r={16} />
           <Label
             text={[`${said} · ${words.text[0]}`, said]}
-            x={box.x + 40}
-            y={y}
+            box={line}
             anchor="start"
-            width={box.width - 44}
             size={font + 4}
             weight={660}
             color={words.color}
@@ -184,17 +167,11 @@ function Reigns({ view: { reigns }, box }: { view: RaftView; box: Box }) {
   const pitch = Math.min(108, box.width / reigns.length)
   return (
     <g data-stage-part="reigns">
-      {reigns.map(({ term, hue, leaders }, i) => (
-        <Tag
-          key={term}
-          text={[`term ${term}: ${whoAll(leaders).join()}`, `t${term}: ${whoAll(leaders).join()}`]}
-          x={box.x + (i + 0.5) * pitch}
-          y={box.y + box.height / 2}
-          size={16}
-          width={pitch - 3}
-          color={hueColor(hue)}
-        />
-      ))}
+      {reigns.map(({ term, hue, leaders }, i) => {
+        const text = [`term ${term}`, `t${term}`].map((name) => `${name}: ${whoAll(leaders).join()}`)
+        const cell = { ...box, x: box.x + i * pitch + 1.5, width: pitch - 3 }
+        return <Tag key={term} text={text} box={cell} size={16} color={hueColor(hue)} />
+      })}
     </g>
   )
 }
@@ -203,11 +180,9 @@ function Reigns({ view: { reigns }, box }: { view: RaftView; box: Box }) {
 function Warning({ view, world, box, font }: Moment & { box: Box; font: number }) {
   const risk = rulesOf(view, world).find(({ isRisky }) => isRisky)
   const [broken] = view.broken
-  const place = { x: box.x, y: box.y + box.height / 2, anchor: 'start', width: box.width } as const
+  const color = broken ? 'var(--bad)' : 'var(--warn)'
   const text = broken
     ? `✕ Broken: ${broken}`
     : risk && [`⚠\uFE0E ${risk.name}: ${risk.value}`, '⚠\uFE0E A rule is switched off']
-  return (
-    text && <Label {...place} text={text} size={font + 3} weight={660} color={broken ? 'var(--bad)' : 'var(--warn)'} />
-  )
+  return text && <Label {...{ text, box, color }} anchor="start" size={font + 3} weight={660} />
 }

@@ -18,24 +18,12 @@ export function Ruler(props: { box: Box; font: number; columns: Columns; choose(
       {range(first, last + 1).map((index) => {
         const way = index === first && first > lowest ? -1 : Number(index === last && first < highest)
         const at = { x: xOf(columns, index), y }
+        const text = [String(index), `’${String(index).slice(-2)}`]
+        const label = way < 0 ? 'Earlier entries' : 'Later entries'
         return way === 0 ? (
-          <Label
-            key={index}
-            {...at}
-            text={[String(index), `’${String(index).slice(-2)}`]}
-            width={step}
-            size={font + 2}
-            weight={640}
-            color="var(--dim)"
-          />
+          <Label key={index} {...at} text={text} width={step} size={font + 2} weight={640} color="var(--dim)" />
         ) : (
-          <Mark
-            key={`turn ${way}`}
-            id={`turn ${way}`}
-            at={at}
-            label={way < 0 ? 'Earlier entries' : 'Later entries'}
-            onPress={() => turn(way)}
-          >
+          <Mark key={label} id={`turn ${way}`} {...{ at, label }} onPress={() => turn(way)}>
             <circle r={22} fill="transparent" />
             <Tag text={way < 0 ? [`‹ ${index}`, '‹'] : [`${index} ›`, '›']} width={step} color="var(--accent)" hollow />
           </Mark>

@@ -42,6 +42,7 @@ export interface RowsLayout extends Layout {
 interface Parts {
   hasMarkers: boolean
   hasNotes: boolean
+  hasSwitches: boolean
 }
 
 const RULER = 28
@@ -52,13 +53,8 @@ const SWITCH = 46
 const NAMED_SWITCH = 96
 
 /** One row for each server. Its note stands beside its log, or on a narrow stage above it. */
-export function layOutRows(
-  { width, height, narrow }: Room,
-  processes: readonly Standing[],
-  hasMarkers: boolean,
-  hasNotes: boolean,
-  hasSwitches = false,
-): RowsLayout {
+export function layOutRows({ width, height, narrow }: Room, parts: Parts, processes: readonly Standing[]): RowsLayout {
+  const { hasNotes, hasSwitches } = parts
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const isWide = width >= 760
   const foot = narrow && height > 380 ? FOOT + 24 : FOOT
@@ -67,19 +63,15 @@ export function layOutRows(
   const robot = Math.round(isWide ? clamp(pitch * 0.68, 26, 68) : clamp(pitch * 0.52, 26, 40))
   const lane = isWide ? clamp((width - 760) * 0.2, 30, 70) : width > 520 ? 18 : 10
   const bandAt = (place: number) => ({ x: 4, y: top + place * pitch + 2, width: width - 8, height: pitch - 4 })
-  const rowAt = (place: number) => (isWide ? wideRow : stackedRow)(bandAt(place), lane, robot, { hasMarkers, hasNotes })
+  const rowAt = (place: number) => (isWide ? wideRow : stackedRow)(bandAt(place), lane, robot, parts)
   const spotAt = (place: number) => {
     const y = top + (place + 0.5) * pitch + (isWide || pitch < 56 ? robot * 0.09 : -4)
     return { x: lane + robot / 2, y, width: robot, height: robot }
   }
   const spots = new Map(ids.map((id, place) => [id, spotAt(place)]))
   const { cells, note } = rowAt(0)
-  const last = {
-    x: 12,
-    y: height - FOOT,
-    width: width - 12 - (hasSwitches ? 2 * (isWide ? NAMED_SWITCH : SWITCH) : SWITCH),
-    height: FOOT,
-  }
+  const corner = hasSwitches ? 2 * (isWide ? NAMED_SWITCH : SWITCH) : SWITCH
+  const last = { x: 12, y: height - FOOT, width: width - 12 - corner, height: FOOT }
   const share = Math.min(400, last.width * (hasSwitches && width > 1100 ? 0.32 : 0.42))
   const client = isWide ? { ...last, width: share } : last
   const endOf = (id: ProcessId): Point => ({ x: lane - 2, y: spots.get(id)?.y ?? client.y + 6 })
@@ -115,13 +107,8 @@ function wideRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes 
   const noteWidth = hasNotes ? clamp(band.width * 0.28, 264, 340) : 8
   const note = { ...band, x: band.x + band.width - noteWidth, width: noteWidth - 8 }
   const x = name.x + name.width + 4
-  return {
-    band,
-    id: id.width > 0 ? id : null,
-    name,
-    note,
-    ...logBoxes({ ...band, x, width: note.x - x - 16 }, hasMarkers),
-  }
+  const log = { ...band, x, width: note.x - x - 16 }
+  return { band, id: id.width > 0 ? id : null, name, note, ...logBoxes(log, hasMarkers) }
 }
 
 function stackedRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes }: Parts): RowBoxes {
@@ -132,19 +119,10 @@ function stackedRow(band: Box, lane: number, robot: number, { hasMarkers, hasNot
   const lines = !hasNotes ? 0 : clamp(Math.floor((band.height - 46) / LINE), band.height > 42 ? 1 : 0, 3)
   const gap = band.height > 60 ? 4 : 0
   const note = { x, y: band.y + 1, width: band.x + band.width - x - 4, height: lines * LINE }
-  const name = {
-    x: lane - 4,
-    y: band.y + (band.height + robot) / 2 - 4,
-    width: x - lane,
-    height: band.height >= 52 ? 16 : 0,
-  }
-  return {
-    band,
-    id,
-    name,
-    note,
-    ...logBoxes({ ...note, y: band.y + note.height + gap, height: band.height - note.height - gap }, hasMarkers),
-  }
+  const feet = band.y + (band.height + robot) / 2
+  const name = { x: lane - 4, y: feet - 4, width: x - lane, height: band.height >= 52 ? 16 : 0 }
+  const log = { ...note, y: band.y + note.height + gap, height: band.height - note.height - gap }
+  return { band, id, name, note, ...logBoxes(log, hasMarkers) }
 }
 
 function logBoxes(box: Box, hasMarkers: boolean): Pick<RowBoxes, 'cells' | 'markers'> {

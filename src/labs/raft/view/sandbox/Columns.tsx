@@ -49,6 +49,7 @@ export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & {
   )
   const hasTerms = useShows('entry-terms', !parts.isStaged || view.servers.some(({ term }) => term > 1))
   const left = sizes.first - grid.paper / 2
+  const top = sizes.floor + sizes.shelf
   const [pier] = sizes.piers
   const [first, second] = rows
   const torn = first && second && second.from - first.index > 1 ? second : undefined
@@ -75,12 +76,7 @@ export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & {
             data-about={server.id}
             style={{ translate: `${spots.get(server.id)?.x}px` }}
           >
-            <Sheet
-              top={sizes.floor + sizes.shelf}
-              {...{ bands, grid }}
-              tear={torn?.y}
-              hasEarlier={(first?.from ?? 1) > 1}
-            />
+            <Sheet {...{ top, bands, grid }} tear={torn?.y} hasEarlier={(first?.from ?? 1) > 1} />
             <Log {...{ view, layout, server, rows, grid, hasTerms, notes }} />
             {explains && (
               <g transform={`translate(0 ${bands.logs.y})`}>
@@ -108,6 +104,7 @@ function Log({ layout, rows, notes, ...log }: LogProps & { layout: SandboxLayout
   const y = note ? topOf(note, log.server, rows) : 0
   const erased = note?.rank === 'loss' ? log.server.erased[0] : undefined
   const { paper, font } = log.grid
+  const box = { x: -paper / 2, y, width: paper, height: 2.8 * font }
   return (
     <g transform={`translate(0 ${layout.bands.logs.y})`}>
       {rows.map((row) => (
@@ -116,11 +113,7 @@ function Log({ layout, rows, notes, ...log }: LogProps & { layout: SandboxLayout
         </g>
       ))}
       {note && (
-        <Erased
-          server={log.server.id}
-          index={erased?.index}
-          box={{ x: -paper / 2, y, width: paper, height: 2.8 * font }}
-        >
+        <Erased server={log.server.id} index={erased?.index} box={box}>
           <Footnote note={withEntry(note)} y={y} grid={log.grid} />
         </Erased>
       )}
@@ -209,62 +202,54 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
 
 const Indexes = memoByValue(({ rows, x, y }: Point & { rows: LogRow[] }) => (
   <g aria-hidden="true" transform={`translate(0 ${y})`}>
-    {rows.map(({ index, y: top, height }) => (
+    {rows.map((row) => (
       <Label
-        key={index}
-        text={`${index}`}
+        key={row.index}
+        text={`${row.index}`}
         className="note"
+        box={{ ...row, x: 0, width: x }}
         anchor="end"
-        width={x}
-        x={x}
-        y={top + height / 2}
         size={14}
       />
     ))}
   </g>
 ))
 
-/** Names the logs and the data on the left pier, with the two looks of an entry. */
-const Key = memoByValue(function Key(props: {
+interface KeyProps extends Record<'hasTerms' | 'isOpen', boolean> {
   pier: Box
   bands: Bands
+  /** The number of earlier entries that have no row. */
   hidden: number
-  hasTerms: boolean
-  isOpen: boolean
-}) {
-  const { pier, bands, hidden, hasTerms } = props
+}
+
+const TITLE = { size: 17, weight: 700 }
+
+/** Names the logs and the data on the left pier, with the two looks of an entry. */
+const Key = memoByValue(function Key({ pier, bands, hidden, hasTerms, isOpen }: KeyProps) {
   const { logs, data } = bands
   const hasRoom = pier.width >= 124
-  if (props.isOpen) return <Label text="All data" x={pier.width / 2} y={logs.y + 14} size={17} weight={700} />
+  if (isOpen) return <Label text="All data" x={pier.width / 2} y={logs.y + 14} {...TITLE} />
   const top = logs.height >= 104 ? logs.y : pier.y + 2
   const pitch = Math.min(33, (data.y - top - 26) / 2)
+  const sample = { hue: 0, width: Math.min(112, pier.width - 6), height: pitch - 4 }
   return (
     <g transform={`translate(${pier.width / 2} 0)`} aria-hidden="true">
       <Label
         text={hidden > 0 ? [`Log (${hidden} earlier)`, 'Log'] : 'Log'}
         width={pier.width - 16}
         y={top + 14}
-        size={17}
-        weight={700}
+        {...TITLE}
       />
       {pitch >= 20 &&
         ['committed', 'not sure yet'].map((text, i) => (
           <g key={text} transform={`translate(0 ${top + 28 + pitch * (i + 0.5)})`}>
-            <LogCell
-              id={text}
-              text={text}
-              label={text}
-              hue={0}
-              committed={i === 0}
-              width={Math.min(112, pier.width - 6)}
-              height={pitch - 4}
-            />
+            <LogCell id={text} text={text} label={text} committed={i === 0} {...sample} />
           </g>
         ))}
       {hasRoom && hasTerms && logs.height >= 140 && (
         <Label text="t1 means term 1" className="note" y={logs.y + 112} size={14} />
       )}
-      {data.height > 0 && <Label text="Data" y={data.y + data.height / 2 - (hasRoom ? 9 : 0)} size={17} weight={700} />}
+      {data.height > 0 && <Label text="Data" y={data.y + data.height / 2 - (hasRoom ? 9 : 0)} {...TITLE} />}
       {data.height > 0 && hasRoom && (
         <Label text="what is applied" className="note" y={data.y + data.height / 2 + 11} size={14} />
       )}

@@ -20,9 +20,9 @@ import type { PartProps } from '../part-props.ts'
 
 /** Ada and Ben, each with the bubble of their own request. Another client steps up beside one of them while it asks. */
 export function People(
-  props: PartProps & Record<'isStaged' | 'isFast' | 'isScripted', boolean> & { isTold?: boolean },
+  props: PartProps & { isFast: boolean; guide?: string | undefined; isStaged?: boolean; isTold?: boolean },
 ) {
-  const { view, world, layout, isStaged, isFast, isScripted, isTold = false } = props
+  const { view, world, layout, isFast, guide, isStaged = false, isTold = false } = props
   const isTimed = useMarkedFaults() !== null
   // A lesson tells itself what became of a request, so its clients say only what they heard.
   const heard = isStaged && { answer: plainWording(isTimed).answer }
@@ -36,7 +36,8 @@ export function People(
     const words = speaker && !isFast ? speechOf(speaker) : null
     // A guest takes the regular's place while a scenario plays, and in a lesson or script where it has no room.
     const standsIn =
-      (isTold && !isFast) || ((isStaged || isScripted) && words !== null && layout.sizes.stands[end].behind === null)
+      (isTold && !isFast) ||
+      ((isStaged || guide === 'script') && words !== null && layout.sizes.stands[end].behind === null)
     const id = standsIn && speaker ? speaker.id : regular
     const home = homeOf(world, id)
     const asks = isStaged ? home : firstAskedBy(id, view, world)
@@ -50,14 +51,8 @@ export function People(
       return <Brief key={id} id={guest ?? id} {...{ end, words, asks }} sizes={layout.sizes} />
     const asking = isFast ? null : here.find((one) => one.id === id)?.asking?.server
     const tries = asking && asking !== asks ? asking : undefined
-    return (
-      <Regular
-        key={id}
-        {...{ id, end, words, guest, asks, tries }}
-        side={isAway && sides[side]?.includes(asks) ? side : undefined}
-        sizes={layout.sizes}
-      />
-    )
+    const away = isAway && sides[side]?.includes(asks) ? side : undefined
+    return <Regular key={id} {...{ id, end, words, guest, asks, tries }} side={away} sizes={layout.sizes} />
   })
 }
 

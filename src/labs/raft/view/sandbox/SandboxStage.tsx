@@ -1,25 +1,22 @@
-import { useCallback } from 'react'
 import { bySides } from '../../../../kit/index.ts'
 import {
   type LabProps,
   NextPaint,
   onDemand,
-  type Room,
   Scene,
   StageControls,
   StagePart,
+  useLayout,
   useSpareRoom,
 } from '../../../../ui/index.ts'
 import { votersIn } from '../../view-model/reach.ts'
-import { outsidersOf } from '../../view-model/retired.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import type { RaftLayout } from '../stage/layout.ts'
 import { Followings, lookOf } from '../stage/links.tsx'
 import { settingsOf } from '../stage/Options.tsx'
 import { partsOf, Shelf } from '../stage/Shelf.tsx'
 import { layOutBare, leastBare } from './bare-layout.ts'
 import { layOutSandbox, leastRoom, type SandboxLayout } from './layout.ts'
-import { type Parts, useIsTold, useParts } from './parts.ts'
+import { useIsTold, useParts } from './parts.ts'
 import { Servers } from './Servers.tsx'
 import './sandbox.css'
 
@@ -43,12 +40,10 @@ type Props = LabProps<RaftView> & { isFast: boolean }
 
 /** The servers on their bridge, in free play, stories and lessons. A beat may hide parts. Colour stands for the term. */
 export function SandboxStage(props: Props) {
-  const { view, world, at, playing, isFast, bare = false } = props
+  const { view, world, playing, isFast, bare = false } = props
   const { parts, picture, isSpare, signs } = useParts(props)
   const spare = useSpareRoom(isSpare, playing)
   const isTold = useIsTold(props)
-  // A lesson may be about servers that disagree on who is a member.
-  const outside = parts.isStaged ? [] : outsidersOf(view)
   const ids = view.servers.map(({ id }) => id)
   // In free play, servers without a vote stand after the voters.
   const order = bySides([...new Set([...(parts.isStaged ? [] : votersIn(view)), ...ids])], world)
@@ -59,9 +54,9 @@ export function SandboxStage(props: Props) {
       {...props}
       label="The cluster"
       className={`raft-stage raft-sandbox${spare % 1 ? ' raft-rising' : ''}`}
-      layout={useLayout(bare ? layOutBare : layOutSandbox, order.join(), { ...parts, spare })}
+      layout={useLayout(bare ? layOutBare : layOutSandbox, order, { ...parts, spare })}
       least={bare ? leastBare : leastRoom(order.length, parts, props)}
-      message={(flight, layout) => (signs ? null : lookOf(flight, row, world, layout as RaftLayout))}
+      message={(flight, layout) => (signs ? null : lookOf(flight, row, world, layout))}
       island="none"
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
@@ -75,11 +70,7 @@ export function SandboxStage(props: Props) {
         <>
           <g data-stage-part="banners">{parts.banners && <Banners view={row} {...{ world, layout, isTold }} />}</g>
           {!parts.banners && !signs && world.cuts.length > 0 && <DeadEnds view={row} {...{ world, layout }} />}
-          <Servers
-            {...{ view, world, layout, picture, outside, bare }}
-            isFree={!parts.isStaged}
-            at={playing ? null : at}
-          />
+          <Servers {...props} {...{ layout, picture }} isFree={!parts.isStaged} />
           {signs && <Signs kind={signs} view={row} sizes={layout.sizes} />}
           {picture === 'logs' && !isFast && !parts.banners && !signs && (
             <StagePart name="complaint">
@@ -87,13 +78,7 @@ export function SandboxStage(props: Props) {
             </StagePart>
           )}
           <g data-stage-part="clients">
-            {parts.clients && (
-              <People
-                {...{ view, world, layout, isFast, isTold }}
-                isStaged={parts.isStaged}
-                isScripted={props.guide === 'script'}
-              />
-            )}
+            {parts.clients && <People {...props} {...{ layout, isTold }} isStaged={parts.isStaged} />}
           </g>
           <Below {...props} {...{ row, layout, picture }} />
           {parts.rules && layout.bands.rules !== 'controls' && <RuleSign {...props} layout={layout} />}
@@ -123,9 +108,4 @@ function Below(props: Props & { row: RaftView; layout: SandboxLayout; picture: s
       </NextPaint>
     </StagePart>
   )
-}
-
-function useLayout(layOut: typeof layOutSandbox, order: string, parts: Parts) {
-  const json = JSON.stringify(parts)
-  return useCallback((room: Room) => layOut(room, order.split(','), JSON.parse(json)), [layOut, order, json])
 }

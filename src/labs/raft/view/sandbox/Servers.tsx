@@ -1,23 +1,20 @@
 import type { Micros, ProcessId, WorldView } from '../../../../kit/index.ts'
-import { type Point, useMarkedFaults, useRemarks, useShows } from '../../../../ui/index.ts'
+import { type LabProps, type Point, useMarkedFaults, useRemarks, useShows } from '../../../../ui/index.ts'
 import { votersOf } from '../../view-model/ballots.ts'
 import { dueAt, hasSlowDisk, isLonely } from '../../view-model/reach.ts'
-import type { ServerView } from '../../view-model/view-types.ts'
+import { outsidersOf } from '../../view-model/retired.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { describeServer, roundedTime, standingOf } from '../describe.ts'
 import { markOf, RaftMark } from '../stage/RaftMark.tsx'
 import type { RaftLayout } from '../stage/layout.ts'
 import { diskTag, stateTags, type Tag, voteTag } from '../stage/tags.ts'
-import type { PartProps } from '../part-props.ts'
 
-interface Props extends PartProps<RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }> {
+interface Props extends LabProps<RaftView> {
+  layout: RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }
   isFree: boolean
   /** The picture's own tag for a server. */
   tagOf?(server: ServerView): Tag | null
   picture: string
-  outside: readonly ProcessId[]
-  bare: boolean
-  /** Null while the run plays. */
-  at: Micros | null
 }
 
 const OUTSIDE = ['not a member', 'outside', 'out']
@@ -25,8 +22,10 @@ const OUTSIDE = ['not a member', 'outside', 'out']
 const DOWN = ['down']
 const REMOVED = ['removed', 'out']
 
-export function Servers({ view, world, layout, isFree, tagOf, picture, outside, bare, at }: Props) {
+export function Servers({ view, world, layout, isFree, tagOf, picture, at, playing, bare }: Props) {
   const { sizes } = layout
+  // A lesson may be about servers that disagree on who is a member.
+  const outside = isFree ? outsidersOf(view) : []
   const namesVotes = useShows('votes', isFree)
   const isAboutTerms = picture === 'timers' || picture === 'roles' || view.servers.some(({ term }) => term > 1)
   const showsTerm = useShows('terms', isFree || (!bare && isAboutTerms))
@@ -52,12 +51,12 @@ export function Servers({ view, world, layout, isFree, tagOf, picture, outside, 
     return (
       <RaftMark
         key={server.id}
-        {...markOf(server, sizes)}
+        {...markOf(server)}
         {...(picture === 'sites' && server.status === 'down' && { words: DOWN })}
         {...(outside.includes(server.id) && { words: server.status === 'down' ? REMOVED : OUTSIDE, voteless: true })}
-        {...{ lonely, showsTerm, waitsForDisk }}
+        {...{ sizes, lonely, showsTerm, waitsForDisk }}
         isRetired={outside.includes(server.id) && server.status === 'down'}
-        label={describeServer(view, world, server.id) + (isFree ? timerText(server, world, at) : '')}
+        label={describeServer(view, world, server.id) + (isFree ? timerText(server, world, playing ? null : at) : '')}
         leads={server.id === view.leader}
         timeout={hasTimer && standingOf(server) !== 'learner' ? view.settings.electionTimeoutMax : null}
         held={showsData ? (server.store.at(-1) ?? ['–']) : null}

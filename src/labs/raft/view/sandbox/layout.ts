@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { type Box, clamp, type LabProps, type Room, roomForNames } from '../../../../ui/index.ts'
+import { type Box, clamp, gapsInRow, type LabProps, type Room, roomForNames } from '../../../../ui/index.ts'
 import { bridgeLayout, type RaftLayout, type Sizes } from '../stage/layout.ts'
 import { NETWORK, type Parts } from './parts.ts'
 
@@ -69,6 +69,7 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Part
     onShelfEdge: floor + shelf - 5,
     inOwnRow: floor + shelf + SCISSORS / 2 + 1,
   }[scissors]
+  const gaps = gapsInRow(ids, (i) => ({ x: first + (i - 0.5) * step, y }))
   const top = sizes.piers.length === 0 ? bands.banner.y : 0
   return {
     ...bridgeLayout(room, ids, sizes, sky - LIFT + (parts.banners ? 0 : bands.banner.height * 0.6), LIFT),
@@ -76,12 +77,7 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Part
     parts,
     namedFaults: bands.rules === 'controls' && parts.network ? NETWORK : [],
     area: { x: 0, y: top, width: room.width, height: floor - top },
-    gaps: ids.slice(1).map((_, i) => ({
-      at: { x: first + (i + 0.5) * step, y },
-      isNarrow: scissors === 'betweenServers',
-      left: ids.slice(0, i + 1),
-      right: ids.slice(i + 1),
-    })),
+    gaps: gaps.map((gap) => ({ ...gap, isNarrow: scissors === 'betweenServers' })),
     powerAt: () => (step < 68 ? { x: 0, y: -size * 0.8 - 14 } : { x: -size * 0.5, y: -size * 0.52 }),
   }
 }

@@ -1,5 +1,6 @@
 import {
   type LabProps,
+  useAskedPart,
   useIsFreePlay,
   useIsOnStage,
   useInputs,
@@ -49,19 +50,19 @@ export function useParts(props: LabProps<RaftView>) {
   const isFree = useIsFree(props)
   // From the third entry on, even logs of no-ops can fail the consistency check.
   const picture = usePicture() ?? (hasData(view) || (isFree && (guide || view.lastIndex > 2)) ? 'logs' : 'timers')
-  const shown = [useShows('ballots', false), useShows('last-terms', false), useShows('stores', false)]
+  const signs = useAskedPart(SIGNS)
   // The name of a twin says its setting, and both stages need the same layout.
   const hasTwin = useInputs((inputs) => inputs['beside'] === 'twin')
   const parts = {
     isStaged: !isFree,
     network: useIsOnStage(NETWORK),
-    banners: useShows('banners', isFree) && !bare && !shown.includes(true),
+    banners: useShows('banners', isFree) && !bare && signs === undefined,
     clients: useShows('clients', isFree || !WITHOUT_CLIENTS.has(picture)) && !bare,
     applied: useShows('applied', isFree) && !bare,
     rules: useShows('settings') && !hasTwin && !bare && rulesOf(view, world).length > 0,
   }
   const isSpare = picture === 'timers' && !hasTwin && !parts.rules
-  return { parts, picture, isSpare, signs: playing ? undefined : SIGNS[shown.indexOf(true)] }
+  return { parts, picture, isSpare, signs: playing ? undefined : signs }
 }
 
 /** Whether a client has asked anything, or a log holds more than the no-ops of new leaders. */

@@ -1,5 +1,5 @@
 import { whoAll } from '../../../../kit/index.ts'
-import { Facts, type LabProps } from '../../../../ui/index.ts'
+import { Facts, type LabProps, Section } from '../../../../ui/index.ts'
 import type { ConfigurationView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 
@@ -7,8 +7,7 @@ import { ChangeForm } from './ChangeForm.tsx'
 export function Configuration(props: LabProps<RaftView> & { server: ServerView }) {
   const { configuration } = props.server
   return (
-    <section className="section" aria-label="Configuration">
-      <h3 className="section-title">Configuration</h3>
+    <Section title="Configuration" label="Configuration">
       {configuration === null ? (
         <p className="raft-note">It is down. When it restarts, it takes the configuration from its log.</p>
       ) : configuration.voters.length === 0 ? (
@@ -17,7 +16,7 @@ export function Configuration(props: LabProps<RaftView> & { server: ServerView }
         <Sets {...configuration} />
       )}
       <ChangeForm {...props} />
-    </section>
+    </Section>
   )
 }
 

@@ -1,14 +1,13 @@
 import { who } from '../../../../kit/index.ts'
-import { type Column, DataTable } from '../../../../ui/index.ts'
+import { type Column, DataTable, Section } from '../../../../ui/index.ts'
 import type { FollowerView, ServerView } from '../../view-model/view-types.ts'
 
 /** The leader's replication state for each follower. */
 export function Followers({ server }: { server: ServerView }) {
   return (
-    <section className="section">
-      <h3 className="section-title">Followers, as {who(server.id)} knows them</h3>
-      <DataTable columns={COLUMNS} rows={server.followers} rowKey={({ id }) => id} />
-    </section>
+    <Section title={`Followers, as ${who(server.id)} knows them`}>
+      <DataTable columns={COLUMNS} rows={server.followers} />
+    </Section>
   )
 }
 

@@ -1,5 +1,5 @@
 import { plural, who } from '../../../../kit/index.ts'
-import { type Column, DataTable, NUMBERS } from '../../../../ui/index.ts'
+import { type Column, DataTable, NUMBERS, Section } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 
 /** One field of a server's state, in memory and on disk. */
@@ -15,15 +15,14 @@ interface Row {
 export function MemoryAndDisk({ server }: { server: ServerView }) {
   const { status, disk } = server
   return (
-    <section className="section">
-      <h3 className="section-title">What it knows, and what a crash would leave</h3>
-      <DataTable columns={columnsOf(status !== 'down')} rows={rowsOf(server)} rowKey={({ name }) => name} />
+    <Section title="What it knows, and what a crash would leave">
+      <DataTable columns={columnsOf(status !== 'down')} rows={rowsOf(server)} />
       <p className="raft-note">
         {disk.unsynced === 0
           ? 'Everything that it wrote is on its disk.'
           : `${plural(disk.unsynced, 'write is', 'writes are')} not on its disk yet: a crash now would lose ${disk.unsynced === 1 ? 'it' : 'them'}.`}
       </p>
-    </section>
+    </Section>
   )
 }
 

@@ -1,5 +1,5 @@
 import { type Micros, type TimerView, who } from '../../../../kit/index.ts'
-import { Facts, type LabProps, ServerSelect } from '../../../../ui/index.ts'
+import { Facts, type LabProps, Section, ServerSelect } from '../../../../ui/index.ts'
 import type { Answered } from '../../protocol/state.ts'
 import { isSavingVote } from '../../view-model/ballots.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -23,14 +23,14 @@ export function RaftServer(props: LabProps<RaftView>) {
   )
   return (
     <div className="raft-server">
-      <section className="section">
+      <Section>
         <div className="server-head">
           <h3>{who(server.id)}</h3>
           <span className="dim">{conditionOf(server)}</span>
           <ServerSelect className="small" servers={view.servers} value={server.id} onChange={onSelect} />
         </div>
         <p className="raft-note">{sentenceOf(server, view)}</p>
-      </section>
+      </Section>
       <MemoryAndDisk server={server} />
       <Listed title="Timers" facts={timers.map((one) => timerFact(one, at))} />
       {server.followers.length > 0 && <Followers server={server} />}
@@ -82,8 +82,7 @@ const answerFact = (client: string, { what, outcome: { result, served } }: Answe
 
 const Listed = ({ title, facts }: { title: string; facts: Fact[] }) =>
   facts.length > 0 && (
-    <section className="section" aria-label={title}>
-      <h3 className="section-title">{title}</h3>
+    <Section title={title} label={title}>
       <Facts facts={facts} />
-    </section>
+    </Section>
   )

@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { type Column, DataTable, Facts } from '../../../../ui/index.ts'
+import { type Column, DataTable, Facts, Section } from '../../../../ui/index.ts'
 import type { ServerView, SessionView } from '../../view-model/view-types.ts'
 
 /** Shows the state machine: its keys and its client sessions (thesis §6.3). */
@@ -8,21 +8,18 @@ export function Store({ server: { status, store, sessions } }: { server: ServerV
     status === 'down' ? 'It was only in memory; the log will fill it again.' : 'Empty: no write has been applied yet.'
   return (
     <>
-      <section className="section">
-        <h3 className="section-title">Key-value store</h3>
+      <Section title="Key-value store">
         {store.length === 0 ? <p className="raft-note">{empty}</p> : <Facts facts={store} />}
-      </section>
+      </Section>
       {sessions.length > 0 && (
-        <section className="section">
-          <h3 className="section-title">Sessions</h3>
+        <Section title="Sessions">
           <DataTable
             columns={SESSION_COLUMNS}
             rows={sessions}
-            rowKey={({ client }) => client}
             rowMarks={({ client }) => ({ 'data-session': client })}
           />
           <p className="raft-note">A request that comes again is not carried out again: it has the answer kept here.</p>
-        </section>
+        </Section>
       )}
     </>
   )

@@ -1,15 +1,14 @@
-import { cableLinks, crashSite, isSiteDown, restartSite } from '../../../../kit/index.ts'
+import { cableLinks, crashSite, restartSite } from '../../../../kit/index.ts'
 import {
   type LabProps,
   NextPaint,
-  SiteClient,
+  SiteClients,
   type SiteLayout,
   SiteMap,
   useShows,
   useSpeeches,
 } from '../../../../ui/index.ts'
-import { outsidersOf } from '../../view-model/retired.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { Record, TABS } from '../circle/Record.tsx'
 import { fullWording } from '../sandbox/bubble.ts'
 import { cornerStand } from '../sandbox/layout.ts'
@@ -25,7 +24,10 @@ type Props = LabProps<RaftView> & { isFast: boolean }
 
 /** The servers at their sites, beside their logs. */
 export function SitesStage(props: Props) {
-  const { view, world, at, playing, isFast } = props
+  const { view, world, isFast, guide } = props
+  // Distance is the subject, so an answer has its time in a story too.
+  const speeches = useSpeeches(fullWording(view, world, true))
+  const tagOf = (server: ServerView) => (guide === undefined ? lagOf(server, view, world) : null)
   return (
     <SiteMap
       {...props}
@@ -44,17 +46,13 @@ export function SitesStage(props: Props) {
     >
       {(layout) => (
         <>
-          <Servers
-            {...{ view, world }}
-            layout={forRaft(layout)}
-            picture="sites"
-            outside={outsidersOf(view)}
-            tagOf={(server) => (props.guide === undefined ? lagOf(server, view, world) : null)}
-            isFree
-            bare={false}
-            at={playing ? null : at}
+          <Servers {...props} layout={forRaft(layout)} picture="sites" tagOf={tagOf} isFree />
+          <SiteClients
+            {...{ world, layout }}
+            {...speeches}
+            clients={view.clients}
+            {...(isFast && { speechOf: () => null })}
           />
-          <Clients {...props} layout={layout} />
         </>
       )}
     </SiteMap>
@@ -68,37 +66,9 @@ function forRaft(layout: SiteLayout): RaftLayout {
   const step = Math.min(...layout.islands.map((island) => island.step))
   const font = size > 100 ? 15 : size > 40 ? 14 : 13
   const stands = [cornerStand(1, width), cornerStand(-1, width)] as const
-  const sizes = {
-    width,
-    size,
-    // Keeps the words of two neighbours apart.
-    step: step > 80 ? step - 6 : step,
-    font,
-    stands,
-    shelf: words,
-    below: words,
-    first: 0,
-    floor: 0,
-    person: 0,
-    piers: [],
-  }
+  // Keeps the words of two neighbours apart.
+  const apart = step > 80 ? step - 6 : step
+  const bridge = { first: 0, floor: 0, shelf: words, below: words, piers: [] }
+  const sizes = { width, size, step: apart, font, person: 0, stands, ...bridge }
   return { ...layout, sizes, isRow: false, clientRoute: () => undefined }
-}
-
-/** The clients of a site share one bubble. Distance is the subject, so an answer has its time in a story too. */
-function Clients({ view, world, isFast, layout }: Props & { layout: SiteLayout }) {
-  const { speechOf, speakerOf } = useSpeeches(fullWording(view, world, true))
-  return layout.islands.flatMap((island) => {
-    const here = view.clients.filter(({ id }) => island.clients.some((one) => one.id === id))
-    const speaker = speakerOf(here)
-    return here.map((one) => (
-      <SiteClient
-        key={one.id}
-        id={one.id}
-        island={island}
-        isDark={isSiteDown(world, island.site)}
-        words={one === speaker && !isFast ? speechOf(one) : null}
-      />
-    ))
-  })
 }

@@ -1,5 +1,6 @@
 import { type Micros, who } from '../../../../kit/index.ts'
 import {
+  FaultBadge,
   fitLine,
   hueColor,
   Label,
@@ -15,9 +16,9 @@ import {
 import type { ServerView } from '../../view-model/view-types.ts'
 import type { NamedVotes } from '../../view-model/ballots.ts'
 import { campaigns } from '../../view-model/reach.ts'
-import { type Condition, conditionOf, faceOf, standingOf, tallyOf, votesOf } from '../describe.ts'
+import { type Condition, conditionOf, faceOf, leaderLook, standingOf, tallyOf, votesOf } from '../describe.ts'
 import { middleOfShelf, type Sizes } from './layout.ts'
-import { Plate } from './Shelf.tsx'
+import { ShelfWords } from './Shelf.tsx'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
 import type { Tag } from './tags.ts'
 
@@ -59,24 +60,11 @@ interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'sta
   wordsAt?: Point | undefined
 }
 
-export function markOf(server: ServerView, sizes: Sizes) {
+export function markOf(server: ServerView) {
   const { id, role, status, stale, term, hue } = server
-  const condition = standingOf(server)
   const words = roleWords(server)
-  const voteless = condition === 'learner' || condition === 'outside'
-  return {
-    id,
-    role,
-    status,
-    stale,
-    term,
-    hue,
-    sizes,
-    words,
-    votes: votesOf(server),
-    voteless,
-    tally: shownTally(server),
-  }
+  const voteless = ['learner', 'outside'].includes(standingOf(server))
+  return { id, role, status, stale, term, hue, words, voteless, votes: votesOf(server), tally: shownTally(server) }
 }
 
 export function roleWords(server: ServerView): string[] {
@@ -98,12 +86,7 @@ function shownTally(server: ServerView): string {
   return server.term > 1 && server.wonWith > 0 ? `${server.wonWith} of ${server.configuration?.voters.length}` : ''
 }
 
-const WORDS: Partial<Record<Condition, string>> = {
-  down: 'crashed',
-  stale: 'old leader',
-  outside: 'non-member',
-}
-
+const WORDS: Partial<Record<Condition, string>> = { down: 'crashed', stale: 'old leader', outside: 'non-member' }
 const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', stale: 'old', outside: 'out' }
 
 const RETIRED = { color: 'var(--dim)', face: 'asleep', status: 'up' } as const
@@ -115,22 +98,14 @@ export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
   const color = hueColor(props.hue)
   const chest = held === null ? id : fitLine([held.join(' = '), held.join('='), held.at(-1) ?? ''], size * 0.74, 14)
   const height = props.voteless && held === null ? Math.max(size * 0.76, Math.min(size, 42)) : size
-  const isLeader = role === 'leader'
-  const face = faceOf(props, lonely)
+  const look = { ...leaderLook(props), face: faceOf(props, lonely), ...(props.isRetired && RETIRED) }
   return (
     <Server id={id} label={label} data={dataOf(props, leads)}>
       <g className="raft-mark" data-voteless={props.voteless || undefined} data-retired={props.isRetired || undefined}>
         <g transform={`translate(0 ${(size - height) / 2})`}>
-          <Machine
-            {...{ id, color, face }}
-            size={height}
-            {...(props.isRetired && RETIRED)}
-            text={chest}
-            crowned={isLeader}
-            filled={isLeader}
-          />
+          <Machine id={id} size={height} text={chest} {...look} />
         </g>
-        {status === 'up' && !isLeader && timeout !== null && (
+        {status === 'up' && role !== 'leader' && timeout !== null && (
           <g transform={`translate(${size * 0.49} ${size * -0.52})`}>
             {votes === null || !rings ? (
               <Stopwatch id={id} r={Math.max(8, size * 0.17)} full={timeout} color={color} />
@@ -149,17 +124,7 @@ export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
 function Hourglass({ id, size }: { id: string; size: number }) {
   const r = Math.max(9, size * 0.2)
   const y = Math.min(size * 0.16, useWideNameTop(id, size) - r)
-  return (
-    <g
-      role="img"
-      aria-label="waits for its disk"
-      transform={`translate(${size * 0.32 + r} ${y}) scale(${r / 12})`}
-      stroke="#1d2536"
-    >
-      <circle r={12} fill="#ffc94d" strokeWidth={0.75} />
-      <path d="M-5-7H5L-5 7H5Z" fill="none" strokeWidth={1.6} strokeLinejoin="round" />
-    </g>
-  )
+  return <FaultBadge kind="wait" words="waits for its disk" x={size * 0.32 + r} {...{ y, r }} />
 }
 
 function Words(props: RaftMarkProps) {
@@ -181,25 +146,22 @@ function Words(props: RaftMarkProps) {
   return (
     <g transform={`translate(${wordsAt?.x ?? 0} ${wordsAt ? wordsAt.y - shelf * 0.56 : size / 2})`}>
       {hasDots && <Tally {...votes} y={shelf * 0.76} r={Math.min(5.5, step / votes.of / 3.3)} color={color} />}
-      <Plate
+      <ShelfWords
         sizes={sizes}
         text={isTaken ? fitLine(both, (step < 130 ? step - 2 : width) - (wordsAt ? 0 : 6), font, 660) : words}
         sub={isTaken ? '' : sub}
         strong={role === 'leader' || votes !== null || status === 'down'}
       />
-      {voters ? (
-        <NamedTally votes={voters} {...{ y, width, color }} />
-      ) : (
-        remark && (
-          <Label
-            text={remark.text}
-            color={remark.color}
-            y={y - 1}
-            width={wordsAt ? width : width - 4}
-            size={font}
-            weight={680}
-          />
-        )
+      {voters && <NamedTally votes={voters} {...{ y, width, color }} />}
+      {!voters && remark && (
+        <Label
+          text={remark.text}
+          color={remark.color}
+          y={y - 1}
+          width={wordsAt ? width : width - 4}
+          size={font}
+          weight={680}
+        />
       )}
     </g>
   )

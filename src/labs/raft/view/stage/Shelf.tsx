@@ -76,7 +76,7 @@ export const Shelf = memoByValue(function Shelf(props: {
 })
 
 /** A name on the shelf, with a smaller line below it unless `sub` is null. */
-export function Plate(props: { sizes: Sizes; text: Wordings; sub: Wordings | null; strong: boolean }) {
+export function ShelfWords(props: { sizes: Sizes; text: Wordings; sub: Wordings | null; strong: boolean }) {
   const { sizes, text, sub, strong } = props
   const { shelf, font, step } = sizes
   const y = middleOfShelf(shelf) + font * 0.05

@@ -1,4 +1,4 @@
-import { Label } from '../../../../ui/index.ts'
+import { Label, Plate } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { Sizes } from './layout.ts'
 import { ballotSign, lastTermSign, type Sign, storeSign } from './sign-words.ts'
@@ -30,13 +30,7 @@ function Board({ sign, width, height, font }: { sign: Sign; width: number; heigh
   const size = Math.max(font, Math.min(height * 0.34, width * 0.16))
   return (
     <>
-      <rect
-        x={-width / 2}
-        {...{ width, height }}
-        rx={10}
-        strokeWidth={2}
-        style={{ fill: isFilled ? color : 'var(--panel)', stroke: color }}
-      />
+      <Plate y={height / 2} {...{ width, height }} rx={10} fill={isFilled ? color : undefined} stroke={color} />
       <Label text={head} y={height * 0.31} size={size} width={width - 6} weight={700} color={ink ?? color} />
       <Label text={line} y={height * 0.73} size={font} width={width - 6} color={ink} />
     </>

@@ -20,6 +20,7 @@ export function Stores({ servers, slots, boxAt }: Props) {
   const pages = Math.ceil(keys.length / size)
   const page = turns % Math.max(1, pages)
   const shown = keys.slice(page * size, (page + 1) * size)
+  const paging = [`page ${page + 1} of ${pages} ›`, `${page + 1}/${pages} ›`]
   return servers.map((server) => {
     const { id, status } = server
     const first = boxAt(id, 0)
@@ -28,7 +29,7 @@ export function Stores({ servers, slots, boxAt }: Props) {
     return (
       <g key={id} data-store={id} role="group" aria-label={`${who(id)}’s store`}>
         {empty ? (
-          <Label className="note" text={empty} {...middleOf(first)} width={first.width} size={14} />
+          <Label className="note" text={empty} box={first} size={14} />
         ) : (
           shown.map((name, slot) => (
             <Pair
@@ -43,14 +44,7 @@ export function Stores({ servers, slots, boxAt }: Props) {
         {pages > 1 && !empty && (
           <Mark id={id} label={`Keys, page ${page + 1} of ${pages}. Next page`} onPress={() => setTurns(page + 1)}>
             <rect {...last} fill="transparent" />
-            <Label
-              text={[`page ${page + 1} of ${pages} ›`, `${page + 1}/${pages} ›`]}
-              {...middleOf(last)}
-              width={last.width}
-              size={14}
-              weight={600}
-              color="var(--accent)"
-            />
+            <Label text={paging} box={last} size={14} weight={600} color="var(--accent)" />
           </Mark>
         )}
       </g>
