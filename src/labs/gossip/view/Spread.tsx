@@ -18,13 +18,12 @@ export function Spread({ view, at }: LabProps<GossipView>) {
   const all = [...(news === null ? [] : [{ ...news, pace: null }]), ...told].toSorted(
     (x, y) => (y.at[0] ?? 0) - (x.at[0] ?? 0),
   )
-  if (all.length === 0) {
+  if (all.length === 0)
     return (
       <Section title="Spread">
         <p className="dim">Nothing has spread yet. Write some news below the stage, or crash a server.</p>
       </Section>
     )
-  }
   const { round } = settings.pace
   const rounds = Math.max(4, ...all.map((spread) => lengthOf(spread, round)))
   return (

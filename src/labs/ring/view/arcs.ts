@@ -49,6 +49,12 @@ export function slices(circle: CircleView): TokenRange[] {
 /** The distance clockwise from one place to another. */
 export const ahead = (from: number, to: number): number => (((to - from) % CIRCLE) + CIRCLE) % CIRCLE
 
+/** The shorter way from one place to another. It is negative against the clock. */
+export const turnBetween = (from: number, to: number): number => ahead(from, to + CIRCLE / 2) - CIRCLE / 2
+
+/** The places that a length takes on a circle of this radius. */
+export const placesIn = (length: number, radius: number): number => (length / (TURN * radius)) * CIRCLE
+
 const sector = arc()
 
 /** The outline of a range between two radii, around the origin. A range that ends where it starts is the whole band. */

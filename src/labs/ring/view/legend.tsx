@@ -1,5 +1,5 @@
 import { Machine, Pill, type Sign, Tag } from '../../../ui/index.ts'
-import { Plate } from './circle/Key.tsx'
+import { RoundPlate } from './circle/Key.tsx'
 import { ownerColor } from './colours.ts'
 import { READ, WRITE } from './stage/messages.ts'
 
@@ -17,7 +17,7 @@ export const legend: readonly Sign[] = [
     says: 'An arc of hashes, in the colour of the server whose token ends it.',
   },
   {
-    sign: <Plate name="" size={14} color={ownerColor(0)} />,
+    sign: <RoundPlate name="" size={14} color={ownerColor(0)} />,
     says: 'A key, in the colour of its first server. Click it, or its row in the table, to see its way clockwise to its owners.',
   },
   { sign: band(WRITE), says: 'The servers that confirmed the latest write. In Shards, solid blocks are writes.' },

@@ -65,10 +65,7 @@ export function Arrivals(props: LabProps<GossipView>) {
       cursor={now}
       moments={[alarm && alarmOf(alarm, crashedAt)]}
       lanes={[
-        {
-          ...laneOf(sender),
-          marks: [crashedAt !== null && { at: crashedAt, shape: 'failed', text: 'crash' }],
-        },
+        { ...laneOf(sender), marks: [crashedAt !== null && { at: crashedAt, shape: 'failed', text: 'crash' }] },
         { ...laneOf(watcher), spans: pairs(arrivals, gapOf) },
         useShows('timeouts') && timer,
       ]}

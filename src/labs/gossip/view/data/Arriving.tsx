@@ -31,18 +31,14 @@ export function Arriving(props: LabProps<GossipView> & { holder: ProcessId; box:
     return <Table {...{ box, title, rows }} size={SIZE} />
   }
   const { x } = middleOf(box)
+  const row = { x: -box.width / 2 - 16, y: 0 }
   return (
     <>
       <Label text={title} className="note" x={x} y={(ys[0] ?? 0) - 32} />
       {shown.map(({ text, color, press, y }) => (
         <Mark key={text} id={text} at={{ x, y }} {...press}>
           <rect x={-150} y={-16} width={300} height={32} fill="transparent" />
-          <Arrow
-            from={{ x: -tagWidth(text, SIZE) / 2 - 6, y: 0 }}
-            to={{ x: -box.width / 2 - 16, y: 0 }}
-            color={color}
-            width={3}
-          />
+          <Arrow from={{ x: -tagWidth(text, SIZE) / 2 - 6, y: 0 }} to={row} color={color} width={3} />
           <Tag {...{ text, color }} size={SIZE} dashed />
         </Mark>
       ))}

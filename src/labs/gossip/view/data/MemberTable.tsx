@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
   type Cell,
@@ -10,6 +10,7 @@ import {
   Table,
   type TableData,
   type TableRow,
+  useLayout,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
@@ -17,7 +18,7 @@ import type { Row } from '../../protocol/member-list.ts'
 import type { Comparison } from '../../protocol/state.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
 import { rowText } from '../../view-model/words.ts'
-import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
+import { AllServersButton } from '../stage/StageButton.tsx'
 import { NEWS_COLOURS } from '../colours.ts'
 import { comparisonWords, rowIn } from './comparison-words.ts'
 import { PlainScene, robotOf, useHolder } from './parts.tsx'
@@ -28,7 +29,8 @@ type Props = LabProps<GossipView>
 /** On a narrow stage, the news on its way takes this height. */
 const INBOX = 110
 
-function layoutOf({ width, height, narrow }: Room, inbox: number) {
+function layoutOf({ width, height, ...room }: Room, isStacked: boolean, inbox: number) {
+  const narrow = room.narrow || isStacked
   const all = inset({ x: 0, y: 0, width, height }, narrow ? 8 : Math.max(16, (width - 1100) / 2), 0)
   const right = narrow ? all : { x: all.x + all.width * 0.49, width: all.width * 0.51 }
   const [top, tall] = narrow ? [height - 136 - inbox, 128] : [48, Math.min(220, Math.max(124, (height - 60) * 0.55))]
@@ -55,10 +57,7 @@ export function MemberTable(props: Props) {
   const foot = useShows('arriving') ? INBOX : 0
   // An answer's picture has half the stage. Side by side, its two tables would be scaled down.
   const isStacked = foot === 0 && props.guide !== 'beats'
-  const layout = useCallback(
-    (room: Room) => layoutOf({ ...room, narrow: room.narrow || isStacked }, foot),
-    [foot, isStacked],
-  )
+  const layout = useLayout(layoutOf, isStacked, foot)
   const least = (narrow: boolean) => ({
     width: narrow || isStacked ? 330 : 700,
     height: Math.max(290, (narrow || isStacked ? 226 + foot : 100) + 23 * view.servers.length),
@@ -74,23 +73,13 @@ export function MemberTable(props: Props) {
       press: own && { label: `${id}: ${rowText(row)}. Show its comparison`, selected: id === pointed, onPress },
     }
   })
+  const title = table ? `${holder}’s member table` : `${holder} is down`
   return (
     <PlainScene {...props} label={`${holder}’s member table`} layout={layout} least={least} cuts="none">
       {({ table: box, card, inbox }) => (
         <>
-          <Label
-            text={table ? `${holder}’s member table` : `${holder} is down`}
-            anchor="start"
-            x={box.x + 4}
-            y={25}
-            size={21}
-            weight={700}
-          />
-          <PictureButton
-            picture="membership"
-            text="All servers"
-            box={buttonBox('All servers', card.x + card.width, 25)}
-          />
+          <Label text={title} anchor="start" x={box.x + 4} y={25} size={21} weight={700} />
+          <AllServersButton right={card.x + card.width} y={25} />
           <Table {...{ box, rows }} heads={['', 'Member', 'State', 'Incarnation']}>
             {(ys) => (
               <StagePart name="arriving">

@@ -6,6 +6,7 @@ import {
   edgeOf,
   Label,
   type LabProps,
+  type Layout,
   middleOf,
   type Room,
   type Standing,
@@ -47,36 +48,20 @@ export function Watchers(props: LabProps<GossipView>) {
     senders.length < view.servers.length
       ? `the first ${senders.length} of ${view.servers.length} servers`
       : `${plural(sent, 'heartbeat')} per period${senders.some(({ id }) => isDown(id)) ? ' if all run' : ''}`
+  const title = `${start ? 'Your detector' : capitalize(detector)}: ${fact}`
   return (
     <PlainScene {...props} label="Who sends heartbeats to whom" layout={layoutOf} message={() => DOT}>
       {({ spots, r, size, tags, tagRoom }, { width }) => (
         <>
-          <Label
-            text={`${start ? 'Your detector' : capitalize(detector)}: ${fact}`}
-            x={width / 2}
-            y={25}
-            size={size + 4}
-            width={width - 16}
-            weight={700}
-          />
+          <Label text={title} x={width / 2} y={25} size={size + 4} width={width - 16} weight={700} />
           <Routes {...{ senders, spots, isDown }} />
           {view.servers.slice(0, MAX_TABLE).map((server) => (
             <Robot key={server.id} {...{ view, server }} size={2 * r} named />
           ))}
           {senders.map((sender, i) => {
             const verdict = verdictOf(sender, isDown)
-            return (
-              verdict && (
-                <Tag
-                  key={sender.id}
-                  {...verdict}
-                  {...tags[i]}
-                  size={size}
-                  width={tagRoom}
-                  data={{ 'data-tag': sender.id }}
-                />
-              )
-            )
+            const data = { 'data-tag': sender.id }
+            return verdict && <Tag key={sender.id} {...verdict} {...tags[i]} {...{ size, data }} width={tagRoom} />
           })}
         </>
       )}
@@ -84,28 +69,15 @@ export function Watchers(props: LabProps<GossipView>) {
   )
 }
 
-function Routes({
-  senders,
-  spots,
-  isDown,
-}: Pick<HeartbeatsView, 'senders'> & { spots: ReturnType<typeof circle>; isDown(id: ProcessId): boolean }) {
+type RoutesProps = Pick<HeartbeatsView, 'senders'> & Pick<Layout, 'spots'> & { isDown(id: ProcessId): boolean }
+
+function Routes({ senders, spots, isDown }: RoutesProps) {
   return senders.flatMap(({ id, watchers }) =>
     watchers.map((to) => {
       const a = spots.get(id)
       const b = spots.get(to)
-      return (
-        a &&
-        b && (
-          <Arrow
-            key={id + to}
-            from={edgeOf(a, b, 12)}
-            to={edgeOf(b, a, 12)}
-            width={2.5}
-            dashed={isDown(id)}
-            color={isDown(id) ? 'var(--gossip-unlit)' : DOT.color}
-          />
-        )
-      )
+      const look = isDown(id) ? { color: 'var(--gossip-unlit)', dashed: true } : DOT
+      return a && b && <Arrow key={id + to} from={edgeOf(a, b, 12)} to={edgeOf(b, a, 12)} width={2.5} {...look} />
     }),
   )
 }

@@ -10,6 +10,7 @@ import {
   edgeOf,
   Label,
   type LabProps,
+  Plate,
   type Room,
   type Standing,
   Tag,
@@ -47,36 +48,23 @@ export function WorstCases(props: LabProps<GossipView>) {
   const waits = worstWaits(given, watched)
   const showsTold = useShows('told')
   const longest = Math.max(...waits.map(({ total }) => total))
+  const title = `Worst cases, with a period of ${secondsText(given.period)}`
   return (
     <PlainScene {...props} label="The worst detection times" layout={layoutOf} message={() => null} cuts="none">
       {({ spots, r, bars, size }, { width }) => (
         <>
-          <Label
-            text={`Worst cases, with a period of ${secondsText(given.period)}`}
-            x={width / 2}
-            y={25}
-            size={size + 2}
-            weight={700}
-          />
+          <Label text={title} x={width / 2} y={25} size={size + 2} weight={700} />
           {given.routes.map(({ from, to, delay }) => {
             const a = spots.get(from)
             const b = spots.get(to)
             const color = from === watched ? COLORS.delay : COLORS.message
+            const text = delay && `${delay[0] / 1e6}–${secondsText(delay[1])}`
+            if (!a || !b) return null
             return (
-              a &&
-              b && (
-                <g key={from + to}>
-                  <Arrow from={edgeOf(a, b, 10)} to={edgeOf(b, a, 14)} color={color} width={3} />
-                  {delay && (
-                    <Tag
-                      {...between(a, b, 0.48)}
-                      text={`${delay[0] / 1e6}–${secondsText(delay[1])}`}
-                      {...{ size, color }}
-                      hollow
-                    />
-                  )}
-                </g>
-              )
+              <g key={from + to}>
+                <Arrow from={edgeOf(a, b, 10)} to={edgeOf(b, a, 14)} color={color} width={3} />
+                {text && <Tag {...between(a, b, 0.48)} {...{ text, size, color }} hollow />}
+              </g>
             )
           })}
           {view.servers.map((server) => (
@@ -98,20 +86,22 @@ function Bar({ watcher, via, spans, total, box, size, longest }: Wait & { box: B
   return (
     <g transform={`translate(${box.x} ${box.y + box.height / 2 - size / 3})`}>
       <Label {...{ text, size }} anchor="start" y={-size * 0.9} weight={700} />
-      {spans.map(([kind, time], i) => (
-        <g key={kind} transform={`translate(${scale * sum(spans.slice(0, i), (span) => span[1])} 0)`}>
-          <rect width={Math.max(0, scale * time - 2)} height={size * 2} rx={6} fill={COLORS[kind]} />
-          <Label
-            text={[`${kind} ${secondsText(time)}`, secondsText(time), '']}
-            x={(scale * time) / 2}
-            y={size}
-            width={scale * time - 8}
+      {spans.map(([kind, time], i) => {
+        const start = scale * sum(spans.slice(0, i), (span) => span[1])
+        const bar = { x: start, y: 0, width: Math.max(0, scale * time - 2), height: size * 2 }
+        const words = [`${kind} ${secondsText(time)}`, secondsText(time), '']
+        return (
+          <Plate
+            key={kind}
+            box={bar}
+            rx={6}
+            fill={COLORS[kind]}
+            text={words}
             size={size - 2}
             color="var(--on-strong)"
-            weight={640}
           />
-        </g>
-      ))}
+        )
+      })}
     </g>
   )
 }

@@ -26,16 +26,10 @@ export function PlainScene<P extends Layout>(props: Parameters<typeof Scene<P>>[
   )
 }
 
+type RobotProps = { view: GossipView; server: ServerView; size: number; named?: boolean; spot?: Spot; label?: string }
+
 /** A server at its spot. One that is not `named` leaves its name to the picture. */
-export function Robot(props: {
-  view: GossipView
-  server: ServerView
-  size: number
-  named?: boolean
-  spot?: Spot
-  label?: string
-}) {
-  const { view, server, size, named, spot, label = describeServer(view, server.id) } = props
+export function Robot({ view, server, size, named, spot, label = describeServer(view, server.id) }: RobotProps) {
   const { id } = server
   return (
     <Server {...{ id, label }} {...(spot && { spot })}>

@@ -14,17 +14,11 @@ export function worstWaits({ period, routes }: GivenHeartbeats, crashed: Process
     if (route.from !== crashed || route.delay === null) return []
     const delay = route.delay[1]
     const timeout = timeoutOn(route, period)
-    return [
-      {
-        watcher: route.to,
-        via: null,
-        spans: [
-          ['delay', delay],
-          ['timeout', timeout],
-        ],
-        total: delay + timeout,
-      },
-    ]
+    const spans = [
+      ['delay', delay],
+      ['timeout', timeout],
+    ] as const
+    return [{ watcher: route.to, via: null, spans, total: delay + timeout }]
   })
   const told = routes.flatMap(({ from, to, delay }): Wait[] => {
     const first = own.find(({ watcher }) => watcher === from)

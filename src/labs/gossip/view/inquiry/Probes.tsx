@@ -1,7 +1,9 @@
 import type { PartProps } from '../picture-props.ts'
-import { Arrow, distance, type Route, routeIn, StagePart } from '../../../../ui/index.ts'
+import { Arrow, Cross, distance, type Route, routeIn, StagePart } from '../../../../ui/index.ts'
 import type { Inquiry } from '../../view-model/view-types.ts'
 import { legsOf } from './legs.ts'
+
+const ANSWERED = { color: 'var(--ok)', width: 4 }
 
 /** The ping, the helpers' pings and the first ack. They stay drawn, so that one can see why a server was accused. */
 export function Probes({ inquiry, world, layout, view }: PartProps & { inquiry: Inquiry }) {
@@ -10,18 +12,13 @@ export function Probes({ inquiry, world, layout, view }: PartProps & { inquiry: 
       <g className="gossip-probes" data-step={inquiry.step} aria-hidden="true">
         {legsOf(inquiry, world, view.lossyLinks).map(({ from, to, state, isDirect }) => {
           const route = routeIn(layout, from, to)
+          const look = state === 'answered' ? ANSWERED : { width: isDirect ? 4 : 2.5, dashed: state !== 'asked' }
+          if (route === null) return null
           return (
-            route && (
-              <g key={from + to} data-leg={state}>
-                <Arrow
-                  route={route}
-                  color={state === 'answered' ? 'var(--ok)' : 'var(--gossip-ping)'}
-                  width={isDirect || state === 'answered' ? 4 : 2.5}
-                  dashed={state !== 'asked' && state !== 'answered'}
-                />
-                {state === 'failed' && !(isDirect && inquiry.isLinkCut) && <Cross route={route} />}
-              </g>
-            )
+            <g key={from + to} data-leg={state}>
+              <Arrow route={route} color="var(--gossip-ping)" {...look} />
+              {state === 'failed' && !(isDirect && inquiry.isLinkCut) && <Failure route={route} />}
+            </g>
           )
         })}
       </g>
@@ -30,12 +27,12 @@ export function Probes({ inquiry, world, layout, view }: PartProps & { inquiry: 
 }
 
 /** The path is cut or lossy, or ends at a crashed server. */
-function Cross({ route }: { route: Route }) {
+function Failure({ route }: { route: Route }) {
   const { x, y } = route(Math.max(0.5, 1 - 70 / distance(route(0), route(1))))
   return (
-    <g className="gossip-cross" transform={`translate(${x} ${y})`}>
-      <circle r={11} />
-      <path d="M-5 -5 5 5M5 -5 -5 5" />
+    <g className="gossip-cross">
+      <circle cx={x} cy={y} r={11} fill="#171938" />
+      <Cross {...{ x, y }} r={5} />
     </g>
   )
 }

@@ -1,5 +1,5 @@
 import { type Micros, plural } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, memoByValue, row, StagePart } from '../../../../ui/index.ts'
+import { type Box, clamp, inset, Label, memoByValue, row, StagePart } from '../../../../ui/index.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
 import { countdownText, isFalseDeath, patienceText, secondsText } from '../../view-model/words.ts'
 
@@ -37,20 +37,13 @@ export function Steps({ view, now, box }: { view: GossipView; now: Micros; box: 
   const rest = isStacked
     ? { y: box.y + 24, height: box.height - 24 }
     : { x: box.x + head.width, width: box.width - head.width }
+  const lines = Math.floor(head.height / 22)
   const cells = row({ ...box, ...rest }, steps.length)
   return (
     <StagePart name="steps">
       <g className="gossip-steps">
-        <rect x={box.x - 3} y={box.y - 3} width={box.width + 6} height={box.height + 6} rx={14} />
-        <Label
-          text={headOf(inquiry)}
-          x={head.x + head.width / 2}
-          y={head.y + head.height / 2}
-          width={head.width - 12}
-          size={style.head}
-          lines={Math.floor(head.height / 22)}
-          weight={700}
-        />
+        <rect {...inset(box, -3)} rx={14} />
+        <Label text={headOf(inquiry)} box={inset(head, 6)} size={style.head} lines={lines} weight={700} />
         {steps.map((step, i) => (
           <Cell key={step.title.at(-1)} {...step} box={cells[i] as Box} style={style} />
         ))}
@@ -68,25 +61,14 @@ function headOf(inquiry: Inquiry | null): string {
 
 const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Record<'step' | 'outcome', number> }) {
   const { title, outcome, state, left, box, style } = props
-  const x = box.x + 2
-  const width = box.width - 4
-  const text = { x: x + width / 2, width: width - 6 }
-  const isAlone = outcome[0] === ''
+  const plate = inset(box, 2, 0)
+  const line = (share: number) => ({ box: inset(plate, 3), y: box.y + box.height * share })
   return (
     <g className="gossip-step" data-state={state}>
-      <rect x={x} y={box.y} width={width} height={box.height} rx={11} />
-      {left !== undefined && (
-        <rect className="gossip-left" x={x} y={box.y} width={width * left} height={box.height} rx={11} />
-      )}
-      <Label {...text} text={title} y={box.y + box.height * (isAlone ? 0.5 : 0.28)} size={style.step} />
-      <Label
-        {...text}
-        text={outcome}
-        y={box.y + box.height * 0.7}
-        size={style.outcome}
-        weight={700}
-        className="gossip-outcome"
-      />
+      <rect {...plate} rx={11} />
+      {left !== undefined && <rect className="gossip-left" {...plate} width={plate.width * left} rx={11} />}
+      <Label {...line(outcome[0] === '' ? 0.5 : 0.28)} text={title} size={style.step} />
+      <Label {...line(0.7)} text={outcome} size={style.outcome} weight={700} className="gossip-outcome" />
     </g>
   )
 })

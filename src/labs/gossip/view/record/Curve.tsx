@@ -20,6 +20,7 @@ export const Curve = memoByValue(function Curve({ known, all, most, earlier, isR
   const yOf = (count: number) => base - Math.max(count > 0 ? 1.5 : 0, (box.height * count) / most)
   const path = line<number>((_, i) => xOfColumn(axis, i), yOf).curve(curveMonotoneX)
   const steps = all.map((count, i) => `H${xOfColumn(axis, i) - axis.pitch / 2}V${yOf(count)}`).slice(1)
+  const compared = Math.max(axis.early, isRace ? known.length : 0)
   const half = Math.min(18, axis.pitch * 0.36)
   return (
     <g className="gossip-curve" role="img" aria-label={`Servers that know, step by step: ${known.join(', ')}`}>
@@ -30,7 +31,7 @@ export const Curve = memoByValue(function Curve({ known, all, most, earlier, isR
       {earlier.map(({ known: counts, color, dash }) => (
         <path
           key={dash}
-          d={path(counts.slice(0, Math.max(axis.early, isRace ? known.length : 0))) ?? ''}
+          d={path(counts.slice(0, compared)) ?? ''}
           style={{ color }}
           strokeDasharray={dash}
           opacity={0.85}

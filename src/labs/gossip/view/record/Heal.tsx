@@ -16,12 +16,8 @@ export function untilHeal({ record, view, guide }: PartProps & { record: RecordV
   if (guide !== 'beats' || doneIn !== null || late.length > 0 || silence < 0 || silence > LONGEST_SILENCE)
     return { record, healedIn: null }
   const { known = 0, of = 0 } = rounds.at(-1) ?? {}
-  const silent = range(rounds.length, Math.min(present, healedIn + 2) + 1).map((round) => ({
-    ...NO_COUNT,
-    round,
-    known,
-    of,
-  }))
+  const last = Math.min(present, healedIn + 2)
+  const silent = range(rounds.length, last + 1).map((round) => ({ ...NO_COUNT, round, known, of }))
   return { record: { ...record, rounds: [...rounds, ...silent] }, healedIn }
 }
 

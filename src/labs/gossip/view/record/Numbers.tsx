@@ -1,4 +1,5 @@
-import { Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { range } from 'd3-array'
+import { DataTable, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
 import { type Axis, xOfColumn } from './axis.ts'
 
 export interface NumberRow {
@@ -19,9 +20,12 @@ interface NumbersProps {
   last: number
 }
 
+const PLAIN = { size: 13, weight: 500 }
+
 export const Numbers = memoByValue(function Numbers({ rows, axis, left, last }: NumbersProps) {
   const widest = Math.max(...rows.flatMap(({ cells }) => cells.map((text) => textWidth(text, 14, 600))))
   const stride = Math.ceil((widest + 6) / axis.pitch)
+  const bold = { size: axis.pitch > widest * 1.8 ? 18 : 13, weight: 700 }
   const bar = Math.min(52, axis.pitch * 0.86)
   return rows.map(({ title, cells, color, isBold, shares = [], y }) => (
     <g key={y} data-row={title} aria-hidden="true">
@@ -35,49 +39,21 @@ export const Numbers = memoByValue(function Numbers({ rows, axis, left, last }: 
           ),
       )}
       <Label text={title} anchor="start" x={left} {...{ y, color }} size={14} />
-      {[...cells.entries()].map(
-        ([i, text]) =>
-          (last - i) % stride === 0 && (
-            <Label
-              key={i}
-              {...{ text, y, color }}
-              x={xOfColumn(axis, i)}
-              size={isBold && axis.pitch > widest * 1.8 ? 18 : 13}
-              weight={isBold ? 700 : 500}
-            />
-          ),
-      )}
+      {[...cells.entries()]
+        .filter(([i]) => (last - i) % stride === 0)
+        .map(([i, text]) => (
+          <Label key={i} {...{ text, y, color }} x={xOfColumn(axis, i)} {...(isBold ? bold : PLAIN)} />
+        ))}
     </g>
   ))
 })
 
 /** The same numbers for screen readers, with a row for each round. */
 export const SpokenNumbers = memoByValue(function SpokenNumbers({ rows }: { rows: readonly NumberRow[] }) {
-  const [head, ...counts] = rows
+  const columns = rows.map(({ title, cells }) => ({ title, cell: (round: number) => cells[round] || 0 }))
   return (
     <div className="visually-hidden">
-      <table>
-        <caption>How the newest news has spread</caption>
-        <thead>
-          <tr>
-            {rows.map(({ title }) => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {head?.cells.map((round, i) => (
-            <tr key={round}>
-              <th scope="row">{round}</th>
-              {counts.map(({ title, cells }) => (
-                <td key={title}>{cells[i] || 0}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable caption="How the newest news has spread" columns={columns} rows={range(rows[0]?.cells.length ?? 0)} />
     </div>
   )
 })

@@ -1,6 +1,6 @@
 import { type Box, inset, Label, Mark, middleOf, onDemand, row, setInputs, useShows } from '../../../../ui/index.ts'
 import type { PartProps } from '../picture-props.ts'
-import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
+import { AllServersButton } from '../stage/StageButton.tsx'
 import { footHeight } from './Settings.tsx'
 import { contentOf, Tellings } from './Tellings.tsx'
 import { useTab } from './use-tab.ts'
@@ -28,36 +28,20 @@ export function RecordPanel(props: PartProps) {
   const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
   const hasTree = view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup
   const tabs = tabsOf(props, hasTree).slice(0, isFolded ? 2 : undefined)
+  const cells = row(head, tabs.length)
+  const title = hasMatrix ? 'Who seems alive' : titleOf(props, hasTree)
   if (isTiny && (view.record === null || props.subject !== 'news')) return null
   if (picture === 'rounds' && hasBars) return <RoundBars {...props} />
   return (
     <g className="gossip-record" role="group" aria-label="The record" data-folded={isFolded || undefined} data-drag>
       <rect className="gossip-card" {...panel} rx={isBare ? 0 : 16} />
-      {hasTabs &&
-        row(head, tabs.length).map(
-          (cell, i) =>
-            tabs[i] && (
-              <Tab key={tabs[i].id} {...tabs[i]} box={cell} isOpen={!isFolded && tabs[i].id === tab} choose={choose} />
-            ),
-        )}
+      {(hasTabs ? tabs : []).map((one, i) => (
+        <Tab key={one.id} {...one} box={cells[i] as Box} isOpen={!isFolded && one.id === tab} choose={choose} />
+      ))}
       {!hasTabs && !isTiny && (
-        <Label
-          text={hasMatrix ? 'Who seems alive' : titleOf(props, hasTree)}
-          width={box.width}
-          anchor="start"
-          x={box.x}
-          y={middleOf(head).y}
-          size={17}
-          weight={700}
-        />
+        <Label text={title} box={box} y={middleOf(head).y} anchor="start" size={17} weight={700} />
       )}
-      {picture === 'rounds' && (
-        <PictureButton
-          picture="membership"
-          text="All servers"
-          box={buttonBox('All servers', head.x + head.width, middleOf(head).y)}
-        />
-      )}
+      {picture === 'rounds' && <AllServersButton right={head.x + head.width} y={middleOf(head).y} />}
       {isFolded ? null : hasMatrix ? (
         <Matrix rows={verdictRows(view)} newcomer={view.newcomer?.id} {...{ box, pointed }} />
       ) : view.record === null ? (
@@ -74,17 +58,10 @@ export function RecordPanel(props: PartProps) {
   )
 }
 
-const NoNews = ({ box, isTold }: { box: Box; isTold: boolean }) => (
-  <Label
-    text={isTold ? 'No news yet' : 'No news yet. Its way from server to server is recorded here.'}
-    className="note"
-    {...middleOf(box)}
-    width={250}
-    lines={3}
-    size={16}
-    least={16}
-  />
-)
+function NoNews({ box, isTold }: { box: Box; isTold: boolean }) {
+  const text = isTold ? 'No news yet' : 'No news yet. Its way from server to server is recorded here.'
+  return <Label {...{ text, box }} className="note" width={250} lines={3} size={16} least={16} />
+}
 
 /** Beside a count of something else, the chart must name its news. */
 function titleOf({ view: { rumours }, subject, picture }: PartProps, hasTree: boolean): string {
@@ -112,16 +89,11 @@ interface TabProps {
 }
 
 function Tab({ id, text, box, isOpen, choose }: TabProps) {
+  const press = () => (id === 'table' || id === 'rounds' ? setInputs({ drawn: id }) : choose(id))
   return (
-    <Mark
-      id={id}
-      label={text[0] ?? ''}
-      className="gossip-tab"
-      selected={isOpen}
-      onPress={() => (id === 'table' || id === 'rounds' ? setInputs({ drawn: id }) : choose(id))}
-    >
+    <Mark id={id} label={text[0] ?? ''} className="gossip-tab" selected={isOpen} onPress={press}>
       <rect {...box} rx={14} />
-      <Label text={text} {...middleOf(box)} width={box.width - 6} weight={640} />
+      <Label text={text} box={inset(box, 3)} weight={640} />
     </Mark>
   )
 }

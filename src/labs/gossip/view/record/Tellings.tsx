@@ -31,11 +31,7 @@ export function contentOf({ view, layout, picture, record, box, guide }: Props) 
   const earlier = (loser ? [{ ...loser, known: loser.held }] : record.earlier)
     .filter(({ known }) => known.length > 0)
     .slice(0, showsAllEarlierNews ? undefined : hasTree && fitsOneChart ? 0 : 1)
-    .map((one, i) => ({
-      ...one,
-      color: `var(${colourOf(view, one.id)})`,
-      dash: DASHES[i] ?? '',
-    }))
+    .map((one, i) => ({ ...one, color: `var(${colourOf(view, one.id)})`, dash: DASHES[i] ?? '' }))
   return { hasTree, loser, earlier }
 }
 
@@ -60,19 +56,11 @@ function planOf(props: Props, showsCalls: boolean, sharedColumns: number) {
   // A race or a comparison is about who knows, so it leaves out the calls.
   const omitsCalls = before.length > 0 && (loser !== null || (layout.isGroup && guide !== 'beats'))
   const rows = isTiny ? [known] : [known, ...before, ...(omitsCalls || !showsCalls ? [] : calls)]
-  const keys = isTiny
-    ? []
-    : flow(
-        [
-          ...(earlier.length > 0 ? [{ name: record.name, color: 'currentColor', dash: '' }, ...earlier] : []),
-          ...(hasTree && record.learners.some((one) => one.byAntiEntropy)
-            ? [antiEntropyKey(box.width > 400 && !isLow)]
-            : []),
-        ],
-        ({ name }) => textWidth(name, 14, 600) + 25,
-        box.width,
-        14,
-      )
+  const entries = [
+    ...(earlier.length > 0 ? [{ name: record.name, color: 'currentColor', dash: '' }, ...earlier] : []),
+    ...(hasTree && record.learners.some((one) => one.byAntiEntropy) ? [antiEntropyKey(box.width > 400 && !isLow)] : []),
+  ]
+  const keys = flow(isTiny ? [] : entries, ({ name }) => textWidth(name, 14, 600) + 25, box.width, 14)
   const top = box.y + LINE + 4
   const bottom = box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)
   const foot = bottom - LINE * rows.length - 4
@@ -94,26 +82,20 @@ function curveHeight(room: number, rows: number, leastRow: number): number {
 export function Tellings(props: Props) {
   const { view, layout, pointed, box } = props
   const { record, healedIn } = untilHeal(props)
-  const { isTiny, hasTree, loser, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(
-    { ...props, record },
-    useShows('waste'),
-    useInputs((inputs) => Number(inputs['columns'] ?? 0)),
-  )
+  const sharedColumns = useInputs((inputs) => Number(inputs['columns'] ?? 0))
+  const plan = planOf({ ...props, record }, useShows('waste'), sharedColumns)
+  const { isTiny, hasTree, loser, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = plan
   const all = columns.map(({ of }) => of)
   const most = Math.max(...all, ...earlier.flatMap(({ known }) => known))
   const head = { ...headRow(record, range(axis.early)), y: box.y + LINE / 2 }
+  const lines = [head, ...rows.map((row, i) => ({ ...row, y: foot + 4 + LINE * (i + 0.5) }))]
+  const tree = { ...plot, y: top, height: foot - tall - top - 6 }
+  const total = layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'of'} ${all[0]}`
   return (
     <g style={{ color: `var(${newestColour(view)})` }}>
       <Columns {...{ record, axis }} box={{ ...box, height: bottom - box.y }} />
       {healedIn !== null && <Heal x={xOfColumn(axis, healedIn + 0.5)} {...{ top, foot, isTiny }} />}
-      {hasTree && (
-        <Tree
-          nodes={nodesOf(view, record, axis)}
-          pitch={axis.pitch}
-          pointed={pointed}
-          box={{ ...plot, y: top, height: foot - tall - top - 6 }}
-        />
-      )}
+      {hasTree && <Tree nodes={nodesOf(view, record, axis)} pitch={axis.pitch} pointed={pointed} box={tree} />}
       <StagePart name="curve">
         {tall > 0 && (
           <Curve
@@ -125,7 +107,7 @@ export function Tellings(props: Props) {
         )}
         {tall > 0 && !isTiny && (
           <Label
-            text={layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'of'} ${all[0]}`}
+            text={total}
             className="note"
             anchor="start"
             x={box.x}
@@ -134,12 +116,7 @@ export function Tellings(props: Props) {
           />
         )}
       </StagePart>
-      <Numbers
-        rows={[head, ...rows.map((row, i) => ({ ...row, y: foot + 4 + LINE * (i + 0.5) }))]}
-        axis={axis}
-        left={box.x}
-        last={columns.length - 1}
-      />
+      <Numbers rows={lines} axis={axis} left={box.x} last={columns.length - 1} />
       {keys.map(({ entry, x, line }) => (
         <Key key={entry.name} {...entry} x={box.x + x} y={bottom + LINE * (line + 0.6)} width={box.width} />
       ))}
@@ -157,11 +134,8 @@ const Key = ({ name, color, dash, x, y, width }: Record<'name' | 'color' | 'dash
 export function SpokenTellings({ view: { record } }: { view: GossipView }) {
   if (record === null) return null
   const columns = [...record.rounds, ...record.late]
-  const head = headRow(
-    record,
-    columns.map(({ round }) => round),
-  )
-  return <SpokenNumbers rows={[head, ...countRows(columns, record.pace)]} />
+  const rounds = columns.map(({ round }) => round)
+  return <SpokenNumbers rows={[headRow(record, rounds), ...countRows(columns, record.pace)]} />
 }
 
 const antiEntropyKey = (isRoomy: boolean) => ({
@@ -218,19 +192,12 @@ function countRows(
 function Columns({ record, axis, box }: { record: RecordView; axis: Axis; box: Box }) {
   const { rounds, late, round, inRounds } = record
   const present = inRounds ? [...rounds, ...late].findIndex((one) => one.round === round) : -1
+  const { pitch } = axis
+  const column = { x: xOfColumn(axis, present) - pitch / 2, y: box.y - 2, width: pitch, height: box.height + 3 }
   const x = (xOfColumn(axis, axis.early - 1) + xOfColumn(axis, axis.early)) / 2
   return (
     <>
-      {present >= 0 && (
-        <rect
-          className="gossip-present"
-          x={xOfColumn(axis, present) - axis.pitch / 2}
-          y={box.y - 2}
-          width={axis.pitch}
-          height={box.height + 3}
-          rx={8}
-        />
-      )}
+      {present >= 0 && <rect className="gossip-present" {...column} rx={8} />}
       {late.length > 0 && (
         <path className="gossip-break" d={`M${x - 2} ${box.y}${'l4 6l-4 6'.repeat(box.height / 12)}`} />
       )}

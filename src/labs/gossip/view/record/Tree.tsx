@@ -60,15 +60,8 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
           const a = at(teller)
           const b = at(i)
           const d = a.y === b.y ? `M${a.x} ${a.y}H${b.x}` : `M${a.x - width * 0.3} ${a.y}V${b.y - 5}q0 5 5 5H${b.x}`
-          return (
-            <path
-              key={i}
-              d={d}
-              data-branch={`${nodes[teller]?.id} ${id}`}
-              data-sync={byAntiEntropy || undefined}
-              data-traced={line.includes(i) || undefined}
-            />
-          )
+          const data = { 'data-branch': `${nodes[teller]?.id} ${id}`, 'data-sync': byAntiEntropy || undefined }
+          return <path key={i} d={d} {...data} data-traced={line.includes(i) || undefined} />
         })}
       {[...nodes.entries()].map(([i, { id, hasForgotten }]) => (
         <g

@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { memo } from 'react'
-import { add, Arrow, distance, pathOf, pathThrough, type Route, unit } from '../../../../ui/index.ts'
+import { add, Arrow, Cross, distance, pathOf, pathThrough, type Route, Stroke, unit } from '../../../../ui/index.ts'
 import type { PartProps } from '../picture-props.ts'
 import { colourOf, NEWS_COLOURS, newestColour } from '../colours.ts'
 import { arrowsOf, type CallArrow, wayOf } from './call-arrows.ts'
@@ -9,12 +9,9 @@ import type { GossipLayout } from './layout.ts'
 /** An arrow for each call of the present round. Its shape tells how the call ended. */
 export function Calls(props: PartProps) {
   const { view, layout } = props
+  const color = `var(${view.newcomer ? NEWS_COLOURS.alive : newestColour(view)})`
   return (
-    <g
-      className="gossip-calls"
-      style={{ color: `var(${view.newcomer ? NEWS_COLOURS.alive : newestColour(view)})` }}
-      aria-hidden="true"
-    >
+    <g className="gossip-calls" style={{ color }} aria-hidden="true">
       {arrowsOf(props).map(({ id, from, to, kind, rival }) => (
         <g key={id} style={{ color: rival && `var(${colourOf(view, rival)})` }}>
           <OneCall {...{ from, to, kind, layout }} />
@@ -32,17 +29,16 @@ const OneCall = memo(function OneCall({ layout, ...call }: Omit<CallArrow, 'id'>
 })
 
 export function CallShape({ route, kind, girth }: { route: Route; kind: CallArrow['kind']; girth: number }) {
-  const { x, y } = route(1)
   return (
     <g data-call={kind}>
       {(kind === 'useful' || kind === 'traced') && <path d={cometPath(route, girth)} fill="currentColor" />}
       {(kind === 'repeated' || kind === 'wasted') && <Arrow route={route} color="currentColor" width={1.4} dashed />}
       {kind === 'anti-entropy' && <Arrow route={route} color="currentColor" width={3.5} dashed />}
       {(kind === 'lost' || kind === 'cut' || kind === 'down' || kind === 'unanswered') && (
-        <g fill="none" stroke="currentColor" strokeLinecap="round">
-          <path d={pathOf(route)} strokeWidth={1.4} opacity={0.55} />
-          <path d={`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`} strokeWidth={3} />
-        </g>
+        <>
+          <Stroke d={pathOf(route)} color="currentColor" width={1.4} opacity={0.55} />
+          <Cross {...route(1)} color="currentColor" r={5} />
+        </>
       )}
     </g>
   )

@@ -10,7 +10,6 @@ import {
   fitLine,
   hasExpired,
   linesOf,
-  Mark,
   middleOf,
   Person,
   setInputs,
@@ -18,6 +17,7 @@ import {
   type Speech,
   useInputs,
   useMarkedFaults,
+  WhyMark,
 } from '../../../../ui/index.ts'
 import { asksOf } from '../../narration/subjects.ts'
 import { askedBy, asksInput, CLIENTS, whySilent } from '../../view-model/clients.ts'
@@ -62,7 +62,7 @@ export function Clients(props: PartProps) {
       <Client
         {...{ id, name, spot, asks }}
         mood={speech?.mood ?? 'calm'}
-        facing={i === 0 ? 'right' : 'left'}
+        facing={facingOf(i)}
         onAsk={(server) => setInputs({ [asksInput(id)]: server, client: id })}
       />
       {speech && bubble && <AnswerBubble {...{ id, speech }} within={bubble} />}
@@ -72,16 +72,11 @@ export function Clients(props: PartProps) {
 
 /** In a story they make no requests, and watch from the corners that a crowd leaves them. */
 export const Onlookers = ({ layout }: Pick<PartProps, 'layout'>) =>
-  layout.clients.map(({ spot, box }, i) => (
-    <Person
-      key={spot.x}
-      who={CLIENTS[i]?.name ?? ''}
-      x={spot.x}
-      y={box.y + box.height - 14}
-      size={76}
-      facing={i === 0 ? 'right' : 'left'}
-    />
+  layout.clients.map(({ spot: { x }, box }, i) => (
+    <Person key={x} who={CLIENTS[i]?.name ?? ''} x={x} y={box.y + box.height - 14} size={76} facing={facingOf(i)} />
   ))
+
+const facingOf = (place: number) => (place === 0 ? 'right' : 'left')
 
 /** Without room for a bubble, the answer to a read is a sign in the nearest free place. It gives way to a traced path. */
 export function answerSigns(props: PartProps, inputs: Inputs, faultAt: Micros | undefined): Sign[] {
@@ -139,20 +134,17 @@ function AnswerBubble({ id, speech, within }: { id: string; speech: Answer; with
   const { bare, promise, color, subject: why } = speech
   const size = 14
   const to = { x: middleOf(within).x, y: within.y + within.height - 3 }
-  const { title, text } = linesOf(
-    { ...speech, title: [speech.title, bare ?? []].flat() },
-    size,
-    within.width - 2 * size,
-  )
+  const titles = [speech.title, bare ?? []].flat()
+  const { title, text } = linesOf({ ...speech, title: titles }, size, within.width - 2 * size)
   const { lines: _, ...box } = bubbleBox({ to, size, within, title, text })
   const bubble = <Bubble {...{ to, size, within, title, text, color }} />
   return (
     <g data-theme="paper" data-answer={id} data-tone={TONES[promise]}>
       {ask && why ? (
-        <Mark id={`answer ${id}`} label={`${title}, ${text}. Show its causes`} onPress={() => ask(why)}>
+        <WhyMark id={`answer ${id}`} label={`${title}, ${text}`} why={why}>
           <rect {...box} rx={10} fill="transparent" />
           {bubble}
-        </Mark>
+        </WhyMark>
       ) : (
         bubble
       )}

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import {
   NextPaint,
   onDemand,
@@ -11,6 +11,7 @@ import {
   type Standing,
   useInputs,
   useIsFreePlay,
+  useLayout,
   usePicture,
   usePointed,
   useShows,
@@ -29,7 +30,7 @@ import { SpokenTellings } from '../record/Tellings.tsx'
 import { Calls } from './Calls.tsx'
 import { Clients, Onlookers } from './Clients.tsx'
 import { Clearing, Dusk } from './Dusk.tsx'
-import { asSheet, type GossipLayout, layoutOf } from './layout.ts'
+import { asSheet, type GossipLayout, layoutOf, type RecordSize } from './layout.ts'
 import { lookOf } from './looks.ts'
 import { Servers } from './Servers.tsx'
 import { Signs } from './Signs.tsx'
@@ -64,7 +65,7 @@ export function Gathering(props: PictureProps) {
         {...props}
         world={isCanvas || isSheet || picture === 'calls' ? { ...world, flights: [], lost: [] } : world}
         label="The cluster"
-        layout={useLayout(props, isSheet)}
+        layout={useLayout(layOut, useCast(props, isSheet))}
         least={least}
         cuts={isCanvas || isSheet ? 'none' : 'drawn'}
         island="none"
@@ -170,19 +171,17 @@ function useRecordsRoom({ view, world, guide, playing }: PictureProps): number {
   return mayFold ? spare : 0
 }
 
-function useLayout(props: PictureProps, isSheet: boolean) {
+/** What the layout depends on. */
+function useCast(props: PictureProps, isSheet: boolean) {
   const { view, picture } = props
-  const spare = useRecordsRoom(props)
-  const sides = JSON.stringify(view.sides.map(({ ids }) => ids))
-  const seats = view.matrix === null ? '[]' : JSON.stringify(view.seatedAfter)
-  const size = useShows('record') ? (picture === 'rounds' ? 'wide' : 'usual') : 'none'
-  const isChosen = usePicture() !== undefined
-  return useCallback(
-    (room: Room, processes: readonly Standing[]) => {
-      const ids = processes.map(({ id }) => id)
-      const layout = layoutOf(room, seatOrder(ids, JSON.parse(seats)), JSON.parse(sides), size, spare)
-      return isSheet ? asSheet(layout, isChosen) : layout
-    },
-    [sides, seats, size, spare, isSheet, isChosen],
-  )
+  const size: RecordSize = useShows('record') ? (picture === 'rounds' ? 'wide' : 'usual') : 'none'
+  const sides = view.sides.map(({ ids }) => ids)
+  const seats = view.matrix === null ? [] : view.seatedAfter
+  return { size, sides, seats, isSheet, spare: useRecordsRoom(props), isChosen: usePicture() !== undefined }
+}
+
+function layOut(room: Room, cast: ReturnType<typeof useCast>, processes: readonly Standing[]): GossipLayout {
+  const ids = processes.map(({ id }) => id)
+  const layout = layoutOf(room, seatOrder(ids, cast.seats), cast.sides, cast.size, cast.spare)
+  return cast.isSheet ? asSheet(layout, cast.isChosen) : layout
 }

@@ -102,10 +102,9 @@ const isLarge = ({ kind, words: [value = ''] }: Sign, { field }: GossipLayout): 
 
 const weightOf = (line: number): number => (line === 0 ? 700 : 500)
 
-type PlacedProps = { signs: readonly Sign[]; cutMarks: Box[]; drawings: Box[] } & Pick<
-  PartProps,
-  'layout' | 'hasClients'
->
+interface PlacedProps extends Pick<PartProps, 'layout' | 'hasClients'>, Record<'cutMarks' | 'drawings', Box[]> {
+  signs: readonly Sign[]
+}
 
 const Placed = memo(
   function Placed({ signs, layout, hasClients, cutMarks, drawings }: PlacedProps) {
@@ -130,6 +129,7 @@ const Placed = memo(
           taken.push(found.box)
           const { kind, id, tone, colour } = sign
           const { x } = middleOf(found.box)
+          const top = found.box.y
           // A hanging value may lie on a button. The server's menu has the same question for the keyboard.
           const why = ask && kind === 'value' && !hangs ? () => ask(asksOf('news', undefined, id)) : undefined
           return (
@@ -144,12 +144,7 @@ const Placed = memo(
               {own && <path d={tailPath(found.box, own)} />}
               <rect {...found.box} rx={size * 0.72} />
               {found.lines.map((text, i) => (
-                <Label
-                  key={text}
-                  {...{ text, x, size }}
-                  y={found.box.y + size * (0.775 + 1.25 * i)}
-                  weight={weightOf(i)}
-                />
+                <Label key={text} {...{ text, x, size }} y={top + size * (0.775 + 1.25 * i)} weight={weightOf(i)} />
               ))}
               {sign.waits && <WaitBar waits={sign.waits} sign={found.box} />}
             </g>

@@ -1,4 +1,14 @@
-import { type Box, fitLine, Label, middleOf, onDemand, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
+import {
+  type Box,
+  fitLine,
+  inset,
+  Label,
+  middleOf,
+  onDemand,
+  StagePart,
+  textWidth,
+  useShows,
+} from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { countText } from '../../view-model/words.ts'
 import { rumourColour, shapeOf } from '../colours.ts'
@@ -27,6 +37,7 @@ export function Sky(props: PartProps) {
   const { isSheet, isCanvas, record } = layout
   const hasSwitch = isSheet || (isStacked && !isCanvas && guide !== 'beats' && picture !== 'rounds' && hasRecord)
   const button = buttonBox('Servers', isStacked ? sky.x + sky.width : record.x + record.width, sky.y + 12)
+  const countWidth = hasSwitch ? Math.min(width, button.x - sky.x - 6) : width
   return (
     <>
       {hasSwitch && (
@@ -37,14 +48,7 @@ export function Sky(props: PartProps) {
         />
       )}
       <StagePart name="count">
-        <Count
-          {...props}
-          box={{
-            ...sky,
-            width: hasSwitch ? Math.min(width, button.x - sky.x - 6) : width,
-            height: isStacked ? 26 : sky.height,
-          }}
-        />
+        <Count {...props} box={{ ...sky, width: countWidth, height: isStacked ? 26 : sky.height }} />
       </StagePart>
       {picture !== 'rounds' && <Note {...props} box={rest} />}
     </>
@@ -85,14 +89,7 @@ function Count(props: PartProps & { box: Box }) {
 const Totals = ({ view, box, layout }: PartProps & { box: Box }) => (
   <StagePart name="totals">
     <rect className="gossip-card" {...box} rx={12} />
-    <Label
-      text={totalsOf(view)}
-      {...middleOf(box)}
-      width={box.width - 20}
-      size={layout.room.narrow ? 13 : 16}
-      lines={2}
-      weight={640}
-    />
+    <Label text={totalsOf(view)} box={inset(box, 10)} size={layout.room.narrow ? 13 : 16} lines={2} weight={640} />
   </StagePart>
 )
 
@@ -137,17 +134,10 @@ function Remark(props: PartProps & { box: Box }) {
   const follow = `Follow the probe of ${selected}`
   if (mayFollow) return <StageButton id="follow" text={follow} box={buttonBox(follow, right, y)} onPress={onFollow} />
   const place = layout.room.narrow ? { x: box.x } : ({ x: right, anchor: 'end' } as const)
+  const rule = ruleOf(props, showsPings)
   return (
     <StagePart name="rule">
-      <Label
-        {...inner}
-        {...place}
-        text={ruleOf(props, showsPings)}
-        y={box.y + 12}
-        from="first"
-        lines={2}
-        weight={500}
-      />
+      <Label {...inner} {...place} text={rule} y={box.y + 12} from="first" lines={2} weight={500} />
     </StagePart>
   )
 }

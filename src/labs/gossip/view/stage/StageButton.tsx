@@ -17,6 +17,11 @@ export function StageButton({ id, text, box, onPress }: { id: string; text: stri
   )
 }
 
+/** Leads from a table or a chart back to the cluster. */
+export const AllServersButton = ({ right, y }: { right: number; y: number }) => (
+  <PictureButton picture="membership" text="All servers" box={buttonBox('All servers', right, y)} />
+)
+
 /** Switches to another picture, unless a beat has chosen one. */
 export function PictureButton({ picture, text, box }: { picture: string; text: string; box: Box }) {
   return (

@@ -1,5 +1,5 @@
 import { pairs, range } from 'd3'
-import type { Point, Route } from '../../../../ui/index.ts'
+import { type Route, segmentsCross } from '../../../../ui/index.ts'
 import type { Call, NewcomerView } from '../../view-model/view-types.ts'
 import type { PartProps } from '../picture-props.ts'
 import { callsOf } from '../record/spread-counts.ts'
@@ -65,17 +65,12 @@ export function arrowsOf(props: PartProps): CallArrow[] {
   ]
 }
 
-const turn = (a: Point, b: Point, c: Point): number => Math.sign((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x))
-
 /** The way that a call went. A lost one ends halfway, and a cut ends it at its line. */
 export function wayOf({ from, to, kind }: Omit<CallArrow, 'id'>, layout: GossipLayout): Route | null {
   const route = layout.route(from, to)
   if (route === null || (kind !== 'lost' && kind !== 'cut' && kind !== 'unanswered')) return route
-  const crosses = (share: number) => {
-    const a = route(share)
-    const b = route(share + 0.02)
-    return layout.cutLines.some(([c, d]) => turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !== turn(c, d, b))
-  }
+  const crosses = (share: number) =>
+    layout.cutLines.some((line) => segmentsCross(route(share), route(share + 0.02), ...line))
   const end = (kind === 'cut' ? range(0.02, 1, 0.02).find(crosses) : undefined) ?? 0.5
   return (share) => route(share * end)
 }

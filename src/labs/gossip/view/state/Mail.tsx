@@ -25,18 +25,14 @@ interface OutboxProps {
 export function Outbox({ left, of, r, colour, hand = 1 }: OutboxProps) {
   const full = Math.max(left, of)
   const shown = Math.ceil(left * Math.min(1, MOST_STACKED / full))
+  const sway = (i: number) => (i % 2 ? 0.8 : -0.8)
   const step = Math.min(6, RISE / Math.min(full - 1, MOST_STACKED - 1))
   return (
     <g className="gossip-outbox" data-left={left} transform={`scale(${(hand * r) / 30} ${r / 30}) translate(42 1)`}>
       <path className="gossip-tray" d="M-17 13q9 7 17 -2M-13.5 6v4.5h27v-4.5" stroke={`var(${colour})`} />
       {left === 0 && <path className="gossip-no-envelope" d={ENVELOPE} transform="scale(0.9)" />}
       {range(shown).map((i) => (
-        <path
-          key={i}
-          className="gossip-envelope"
-          d={ENVELOPE}
-          transform={`translate(${i % 2 ? 0.8 : -0.8} ${-i * step})`}
-        />
+        <path key={i} className="gossip-envelope" d={ENVELOPE} transform={`translate(${sway(i)} ${-i * step})`} />
       ))}
     </g>
   )

@@ -1,11 +1,9 @@
-import { useCallback } from 'react'
 import type { Flying } from '../../../../kit/index.ts'
 import {
   Label,
   type LabProps,
   type Look,
   Outdoors,
-  type Placed,
   type Room,
   Scene,
   setInputs,
@@ -13,6 +11,7 @@ import {
   Table,
   useInputs,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import { askerOf } from '../../view-model/chord/controls.ts'
@@ -39,8 +38,8 @@ import {
 export function ChordStage(props: LabProps<ChordView>) {
   const view = useShown(props.view)
   const { size, lookup, isAutomatic, hasFingers } = view
-  const layout = useCallback((room: Room, all: readonly Placed[]) => layoutOf(size, room, all), [size])
-  const message = useCallback((flight: Flying) => lookOf(flight, isAutomatic), [isAutomatic])
+  const layout = useLayout(layoutOf, size)
+  const message = (flight: Flying) => lookOf(flight, isAutomatic)
   const asker = askerOf(props.view, useInputs(), props.selected)
   const { node, tables } = useTables(view, props.selected, asker?.name)
   const hasArrows = useShows('fingers') && hasFingers
@@ -48,6 +47,7 @@ export function ChordStage(props: LabProps<ChordView>) {
   // A message on its way would give the choice away.
   const world = useShows('choice') ? props.world : { ...props.world, flights: [] }
   const isClear = lookup === null && !hasArrows && props.view.nodes.every(knowsNeighbours)
+  const ids = `ids 0 to ${size - 1}`
   const lookUp = (id: number) => {
     const action = { type: 'lookup', id }
     setInputs({ id: undefined })
@@ -55,7 +55,7 @@ export function ChordStage(props: LabProps<ChordView>) {
   }
   const under = (laid: ChordLayout, room: Room) => (
     <>
-      <Outdoors width={room.width} height={room.height} horizon={room.height * 0.8} hills={70} ground="sand" />
+      <Outdoors {...room} horizon={room.height * 0.8} hills={70} ground="sand" />
       <Dial layout={laid} view={view} />
       <Pointers layout={laid} {...{ view, node }} />
       <Hops layout={laid} view={view} />
@@ -66,14 +66,7 @@ export function ChordStage(props: LabProps<ChordView>) {
       <Scene {...props} {...{ layout, under, least, message, world }} label="The Chord ring" mostPills={3}>
         {(laid) => (
           <>
-            {isClear && (
-              <Label
-                {...laid.centre}
-                text={`ids 0 to ${size - 1}`}
-                size={laid.radius > 120 ? 20 : 15}
-                color="var(--dim)"
-              />
-            )}
+            {isClear && <Label {...laid.centre} text={ids} size={laid.radius > 120 ? 20 : 15} color="var(--dim)" />}
             <Keys layout={laid} ids={keys} sought={lookup?.query.id} onPress={lookUp} />
             <Nodes layout={laid} view={view} shown={hasArrows ? node : undefined} />
             <PathNames layout={laid} view={view} />
@@ -163,11 +156,8 @@ const STABILISING = new Set(['GetPredecessor', 'Predecessor', 'Notify'])
 /** Lookups are pink. Stabilisation is labelled when it is done by hand, and other upkeep is faint. */
 function lookOf({ type, label, payload }: Flying, isAutomatic: boolean): Look | null {
   if (payload) return { text: payload, color: LOOKUP, hollow: type === 'FoundSuccessor' }
+  const isReply = type === 'Predecessor'
   if (STABILISING.has(type) && !isAutomatic)
-    return {
-      text: type === 'Predecessor' ? `${label} is before me` : label,
-      color: 'var(--teal)',
-      hollow: type === 'Predecessor',
-    }
+    return { text: isReply ? `${label} is before me` : label, color: 'var(--teal)', hollow: isReply }
   return type === 'Ack' || type === 'Ping' ? null : { color: 'var(--line-strong)' }
 }

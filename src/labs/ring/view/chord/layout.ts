@@ -1,3 +1,4 @@
+import type { ProcessId } from '../../../../kit/index.ts'
 import {
   between,
   type Box,
@@ -36,11 +37,8 @@ const narrowGrounds = ({ width, height }: Room) => ({
 })
 
 function wideGrounds({ width, height }: Room) {
-  const board = {
-    y: 16,
-    width: Math.min(clamp((width - height) / 2 - 30, 290, 350), width * 0.42),
-    height: height - 32,
-  }
+  const across = Math.min(clamp((width - height) / 2 - 30, 290, 350), width * 0.42)
+  const board = { y: 16, width: across, height: height - 32 }
   const hasTwo = width - 2 * board.width - 40 > height
   const margin = hasTwo ? clamp((width - 2 * board.width - height - 80) / 2, 16, 120) : 16
   const right = { ...board, x: width - board.width - margin }
@@ -51,7 +49,7 @@ function wideGrounds({ width, height }: Room) {
 }
 
 /** The nodes stand outside the circle, so that their arrows have its inside. */
-export function layoutOf(size: number, room: Room, processes: readonly Placed[]): ChordLayout {
+export function layoutOf(room: Room, size: number, processes: readonly Placed[]): ChordLayout {
   const { ring, boards } = (room.narrow ? narrowGrounds : wideGrounds)(room)
   const side = Math.min(ring.width, ring.height)
   const robot = Math.min(clamp(side * 0.115, 40, 60), (side * 2) / processes.length)
@@ -74,16 +72,6 @@ export function layoutOf(size: number, room: Room, processes: readonly Placed[])
     const ids = (to - from + size) % size || size
     return (t) => pointOf(from + t * ids, -inset)
   }
-  return {
-    spots,
-    area: ring,
-    route: (from, to) => chord(idOf(from) || 0, idOf(to) || 0),
-    centre,
-    radius,
-    robot,
-    boards,
-    pointOf,
-    arc,
-    chord,
-  }
+  const route = (from: ProcessId, to: ProcessId) => chord(idOf(from) || 0, idOf(to) || 0)
+  return { spots, area: ring, route, centre, radius, robot, boards, pointOf, arc, chord }
 }

@@ -6,9 +6,11 @@ import {
   Mark,
   pathOf,
   pathThrough,
+  type Point,
   type Route,
   Server,
   steps,
+  Stroke,
   Tag,
   useShows,
 } from '../../../../ui/index.ts'
@@ -36,6 +38,12 @@ export function Dial({ layout: { centre, radius, pointOf }, view: { size } }: Dr
   )
 }
 
+/** An outdated pointer is dashed and amber. */
+const lookOf = (isOutdated: boolean | undefined, color: string) => ({
+  dashed: isOutdated,
+  color: isOutdated ? 'var(--warn)' : color,
+})
+
 /** A right successor is the next node along the circle. An arrow to any other runs just inside it. */
 export const Successors = ({ layout, view: { nodes } }: Drawn) =>
   nodes.map(({ id, fingers: [successor] }, i) => {
@@ -43,30 +51,19 @@ export const Successors = ({ layout, view: { nodes } }: Drawn) =>
     if (to === id) return null
     const isNext = nodes[(i + 1) % nodes.length]?.id === to
     const route = layout.arc(id, to, isNext ? 0 : 12)
-    const isLong = distance(route(0), route(0.5)) > 10
-    return (
-      <Arrow
-        key={id}
-        route={route}
-        width={3}
-        gap={isLong ? 6 : 0}
-        head={isLong ? 12 : 1}
-        dashed={successor?.isOutdated}
-        color={successor?.isOutdated ? 'var(--warn)' : 'var(--teal)'}
-      />
-    )
+    const tip = distance(route(0), route(0.5)) > 10 ? { gap: 6, head: 12 } : { head: 1 }
+    return <Arrow key={id} route={route} width={3} {...tip} {...lookOf(successor?.isOutdated, 'var(--teal)')} />
   })
 
 export const Predecessors = ({ layout, view }: Drawn) =>
   view.nodes.map(({ id, predecessor: { to, isOutdated } }) => {
     if (to === null || to === id || distance(layout.pointOf(id), layout.pointOf(to)) < 40) return null
     const route = layout.arc(to, id, 25)
-    const color = isOutdated ? 'var(--warn)' : PREDECESSOR
-    return <Arrow key={id} route={(t) => route(1 - t)} gap={7} dashed={isOutdated} color={color} />
+    return <Arrow key={id} route={(t) => route(1 - t)} gap={7} {...lookOf(isOutdated, PREDECESSOR)} />
   })
 
 const Glow = ({ route, color }: { route: Route; color: string }) => (
-  <path className="ring-line" d={pathOf(route, 0, 1, 48)} strokeWidth={18} opacity={0.25} style={{ stroke: color }} />
+  <Stroke d={pathOf(route, 0, 1, 48)} width={18} opacity={0.25} color={color} />
 )
 
 /** The ids that each node owns. */
@@ -113,7 +110,7 @@ function AimedFinger({ layout, id, start, to }: { layout: ChordLayout } & Record
   if (start === to) return <Arrow route={across} width={2.5} gap={6} color={FINGER} />
   return (
     <>
-      <path className="ring-line" d={pathOf(across, 0, 1)} strokeWidth={2} style={{ stroke: FINGER }} />
+      <Stroke d={pathOf(across)} color={FINGER} />
       <Arrow route={layout.arc(start, to)} width={4} gap={5} color={FINGER} />
     </>
   )
@@ -122,36 +119,25 @@ function AimedFinger({ layout, id, start, to }: { layout: ChordLayout } & Record
 /** A dot on each id that a finger aims at, and an arrow to its node. */
 export function Fingers({ layout, node: { id, fingers } }: { layout: ChordLayout; node: NodeView }) {
   const hasAims = useShows('aims', false)
-  return fingers.map(({ start, to, isOutdated }, i) => (
-    <g key={start}>
-      {hasAims && to !== null && <AimedFinger {...{ layout, id, start, to }} />}
-      {!hasAims && to !== null && to !== id && fingers[i + 1]?.to !== to && (
-        <Arrow
-          route={layout.chord(id, to)}
-          width={2.5}
-          gap={6}
-          dashed={isOutdated}
-          color={isOutdated ? 'var(--warn)' : FINGER}
-        />
-      )}
-      <circle
-        cx={layout.pointOf(start).x}
-        cy={layout.pointOf(start).y}
-        r={4.5}
-        strokeWidth={2.5}
-        style={{ fill: 'var(--panel)', stroke: FINGER }}
-      />
-    </g>
-  ))
+  return fingers.map(({ start, to, isOutdated }, i) => {
+    const { x, y } = layout.pointOf(start)
+    return (
+      <g key={start}>
+        {hasAims && to !== null && <AimedFinger {...{ layout, id, start, to }} />}
+        {!hasAims && to !== null && to !== id && fingers[i + 1]?.to !== to && (
+          <Arrow route={layout.chord(id, to)} width={2.5} gap={6} {...lookOf(isOutdated, FINGER)} />
+        )}
+        <circle cx={x} cy={y} r={4.5} fill="var(--panel)" stroke={FINGER} strokeWidth={2.5} />
+      </g>
+    )
+  })
 }
 
 /** The hops so far. The arc that holds the key glows once a node has found it. */
 export function Hops({ layout, view: { lookup } }: Drawn) {
   if (lookup === null) return null
-  const {
-    query: { path },
-    successor,
-  } = lookup
+  const { successor } = lookup
+  const { path } = lookup.query
   const last = path.at(-1) ?? 0
   return (
     <>
@@ -165,19 +151,11 @@ export function Hops({ layout, view: { lookup } }: Drawn) {
   )
 }
 
+type KeysProps = { layout: ChordLayout; ids: readonly number[]; sought: number | undefined; onPress(id: number): void }
+
 /** Keys lie inside the circle. One that would touch another moves further in, or is left out. */
-export function Keys({
-  layout,
-  ids,
-  sought,
-  onPress,
-}: {
-  layout: ChordLayout
-  ids: readonly number[]
-  sought: number | undefined
-  onPress(id: number): void
-}) {
-  const used: ReturnType<ChordLayout['pointOf']>[] = []
+export function Keys({ layout, ids, sought, onPress }: KeysProps) {
+  const used: Point[] = []
   return ids.map((id) => {
     const r = Math.max(15, `${id}`.length * 5 + 3)
     const at = [1, 3]
@@ -203,23 +181,15 @@ export const Nodes = ({ layout, view, shown }: Drawn & { shown: NodeView | undef
   view.nodes.map(({ name, id, status, fingers }) => {
     const at = layout.pointOf(id)
     const isFound = view.lookup?.successor === id
+    const dot = status === 'down' ? 'var(--line-strong)' : 'var(--ink)'
+    const text = layout.robot < NAMED ? '' : name.length > 4 ? `${id}` : name
     const color = isFound ? LOOKUP : id === shown?.id ? FINGER : 'var(--teal)'
     return (
       <g key={name}>
         <path d={pathThrough([at, layout.spots.get(name) ?? at])} strokeWidth={2} style={{ stroke: 'var(--dim)' }} />
-        <circle
-          cx={at.x}
-          cy={at.y}
-          r={Math.min(5.5, layout.robot / 4)}
-          style={{ fill: status === 'down' ? 'var(--line-strong)' : 'var(--ink)' }}
-        />
+        <circle cx={at.x} cy={at.y} r={Math.min(5.5, layout.robot / 4)} fill={dot} />
         <Server id={name} label={describeNode(view, name)}>
-          <Machine
-            size={layout.robot}
-            text={layout.robot < NAMED ? '' : name.length > 4 ? `${id}` : name}
-            face={fingers[0]?.isOutdated ? 'worried' : 'calm'}
-            color={color}
-          />
+          <Machine size={layout.robot} face={fingers[0]?.isOutdated ? 'worried' : 'calm'} {...{ text, color }} />
         </Server>
       </g>
     )

@@ -60,12 +60,8 @@ export function fingerTable(
       if (isLong && fingers[i + 1]?.to === finger.to) return []
       const isShared = isLong && fingers[i - 1]?.to === finger.to
       const step = isShared ? [`up to +${1 << i}`, `≤${1 << i}`] : [`${id} + ${1 << i}`, `+${1 << i}`]
-      return [
-        {
-          lit: i === lit && LOOKUP,
-          cells: [{ text: step }, { text: [`${finger.start}`] }, hasTargets ? cellOf(finger, FINGER) : { text: ['?'] }],
-        },
-      ]
+      const cells = [{ text: step }, `${finger.start}`, hasTargets ? cellOf(finger, FINGER) : '?']
+      return { lit: i === lit && LOOKUP, cells }
     })
   return {
     part: 'table',
@@ -111,7 +107,7 @@ export function neighbourTable({ nodes }: ChordView): ChordTable {
     title: 'Neighbours',
     heads: headsOf(['predecessor', 'pred.'], ['node'], ['successor', 'succ.']),
     rows: listed.slice(0, MOST_ROWS).map(({ name, predecessor, fingers }) => ({
-      cells: [cellOf(predecessor, PREDECESSOR), { text: [name] }, cellOf(fingers[0] as Pointer, 'var(--teal)')],
+      cells: [cellOf(predecessor, PREDECESSOR), name, cellOf(fingers[0] as Pointer, 'var(--teal)')],
     })),
   }
 }
@@ -134,13 +130,10 @@ export const successorTable = ({ nodes }: ChordView): ChordTable => ({
   rows: nodes
     .filter(({ status }) => status !== 'down')
     .slice(0, MOST_ROWS)
-    .map(({ name, fingers, successors: [, ...rest] }) => ({
-      cells: [
-        { text: [name] },
-        cellOf(fingers[0] as Pointer, 'var(--teal)'),
-        { text: [rest.map(pointerText).join(', ') || '–', rest.join(' ')] },
-      ],
-    })),
+    .map(({ name, fingers, successors: [, ...rest] }) => {
+      const further = [rest.map(pointerText).join(', ') || '–', rest.join(' ')]
+      return { cells: [name, cellOf(fingers[0] as Pointer, 'var(--teal)'), { text: further }] }
+    }),
 })
 
 export const outdatedTable = ({ nodes }: ChordView): ChordTable => ({
@@ -149,17 +142,10 @@ export const outdatedTable = ({ nodes }: ChordView): ChordTable => ({
   heads: headsOf(['node + step', 'step'], ['aims at', 'id'], ['finger', 'node']),
   rows: nodes
     .flatMap(({ id, fingers }) =>
-      fingers.flatMap((finger, i) =>
-        finger.isOutdated
-          ? {
-              cells: [
-                { text: [`${id} + ${1 << i}`, `${id}+${1 << i}`] },
-                { text: [`${finger.start}`] },
-                cellOf(finger),
-              ],
-            }
-          : [],
-      ),
+      fingers.flatMap((finger, i) => {
+        const step = [`${id} + ${1 << i}`, `${id}+${1 << i}`]
+        return finger.isOutdated ? { cells: [{ text: step }, `${finger.start}`, cellOf(finger)] } : []
+      }),
     )
     .slice(0, MOST_ROWS),
 })

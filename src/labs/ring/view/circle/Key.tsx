@@ -1,5 +1,5 @@
 import { whoAll } from '../../../../kit/index.ts'
-import { Label, Mark, type Point, type Size } from '../../../../ui/index.ts'
+import { Label, Mark, Plate, type Point, type Size } from '../../../../ui/index.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { choose, hover } from '../selection.ts'
 
@@ -8,43 +8,27 @@ import { isProduce, Produce } from './Produce.tsx'
 /** Below this size a key is a dot. */
 const DRAWN = 20
 export const NAME_FONT = 14
+/** Plates are cream in both themes. */
+export const CREAM = '#fffaf0'
+export const PLATE_TEXT = { weight: 700, color: '#3c2d1c' }
 
 /** A key on a plate whose rim has its first owner's colour. */
-export function Plate({ name, size, color }: { name: string; size: number; color: string }) {
+export function RoundPlate({ name, size, color }: { name: string; size: number; color: string }) {
   if (size < DRAWN) return <circle r={size / 2} style={{ fill: color, stroke: 'var(--panel)' }} />
   // Keys such as k17 differ in their numbers, which alone would read as hashes.
   const letters = /^\d{1,4}$|^\w\d\d?$|\d\d?$/.exec(name)?.[0] ?? name.slice(0, size >= 34 ? 3 : 2)
+  const font = size * (letters.length > 2 && !/^\D\d+$/.test(letters) ? 0.38 : 0.46)
   return (
     <>
-      <circle r={size / 2} fill="#fffaf0" strokeWidth={size / 11} style={{ stroke: color }} />
+      <circle r={size / 2} fill={CREAM} strokeWidth={size / 11} style={{ stroke: color }} />
       {isProduce(name) ? (
         <Produce name={name} size={size * 0.7} />
       ) : (
-        <Label
-          text={letters}
-          size={size * (letters.length > 2 && !/^\D\d+$/.test(letters) ? 0.38 : 0.46)}
-          weight={700}
-          color="#3c2d1c"
-        />
+        <Label text={letters} size={font} {...PLATE_TEXT} />
       )}
     </>
   )
 }
-
-const NamePlate = ({ text, width, height, color }: Size & { text: string; color: string }) => (
-  <>
-    <rect
-      x={-width / 2}
-      y={-height / 2}
-      {...{ width, height }}
-      rx={height / 2}
-      fill="#fffaf0"
-      strokeWidth={2}
-      style={{ stroke: color }}
-    />
-    <Label text={text} size={NAME_FONT} weight={700} color="#3c2d1c" />
-  </>
-)
 
 interface KeyProps {
   of: KeyView
@@ -77,7 +61,8 @@ export function Key({ of, position, at, size, name, color, isFaint, isChosen, ac
       onPress={() => choose(key, action)}
     >
       <circle r={Math.max(10, size / 2)} fill="transparent" />
-      {name ? <NamePlate {...name} color={color} /> : <Plate name={key} {...{ size, color }} />}
+      {name && <Plate {...name} {...PLATE_TEXT} size={NAME_FONT} rx={name.height / 2} fill={CREAM} stroke={color} />}
+      {!name && <RoundPlate name={key} {...{ size, color }} />}
     </Mark>
   )
 }

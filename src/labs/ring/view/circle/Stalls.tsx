@@ -1,5 +1,4 @@
 import { group, range } from 'd3'
-import { useCallback } from 'react'
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
   Arrow,
@@ -12,12 +11,14 @@ import {
   middleOf,
   Outdoors,
   type Placed,
+  Plate,
   type Room,
   row,
   Scene,
   type Spot,
   StagePart,
   Table,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import { actionOf, type Focus, focusOf, isBurst, isBusy } from '../../view-model/focus.ts'
@@ -26,7 +27,7 @@ import { ownerColor, shardColor } from '../colours.ts'
 import { useFollowed } from '../selection.ts'
 import { lookOf } from '../stage/messages.ts'
 import { Robot } from '../stage/Robot.tsx'
-import { Key, Plate } from './Key.tsx'
+import { CREAM, Key, PLATE_TEXT, RoundPlate } from './Key.tsx'
 import { boardOf } from './board.ts'
 import { settingsText } from '../describe.ts'
 import { Speaker } from '../stage/Speaker.tsx'
@@ -36,6 +37,7 @@ import { least, type Market, marketIn } from './layout.ts'
 interface StallsLayout extends Market {
   /** From the top of each awning to the foot of its counter. */
   stalls: ReadonlyMap<ProcessId, Box>
+  horizon: number
 }
 
 const useColors = () => (useShows('shard-colours', false) ? shardColor : ownerColor)
@@ -49,24 +51,15 @@ export function Stalls(props: LabProps<RingLabView>) {
   const hasClients = useShows('clients')
   const colorOf = useColors()
   const isTall = !hasClients && moves === null
-  const layOut = useCallback(
-    (room: Room, all: readonly Placed[]) => layoutOf(room, all, hasClients, isTall),
-    [hasClients, isTall],
-  )
   const members =
     view.change?.after ??
     view.servers
       .filter(({ member }) => member !== 'left')
       .map(({ id }) => id)
       .toSorted()
-  const under = ({ stalls }: StallsLayout, { width, height }: Room) => (
+  const under = ({ stalls, horizon }: StallsLayout, { width, height }: Room) => (
     <>
-      <Outdoors
-        {...{ width, height }}
-        horizon={([...stalls.values()][0]?.height ?? 0) * 0.85}
-        hills={70}
-        ground="sand"
-      />
+      <Outdoors {...{ width, height, horizon }} hills={70} ground="sand" />
       {width > 700 && <Cloud x={width * 0.09} y={height * 0.26} size={0.7} />}
       {Array.from(stalls, ([id, box], i) => (
         <Stall key={id} box={box} color={colorOf(i)} remainder={members.indexOf(id)} />
@@ -77,7 +70,7 @@ export function Stalls(props: LabProps<RingLabView>) {
     <Scene
       {...props}
       {...{ under, least }}
-      layout={layOut}
+      layout={useLayout(layoutOf, hasClients, isTall)}
       label="The servers and their keys"
       message={lookOf}
       mostPills={isBusy(world) || isBurst(view) ? 0 : 6}
@@ -100,15 +93,10 @@ export function Stalls(props: LabProps<RingLabView>) {
   )
 }
 
+type AroundProps = { layout: Market; view: RingLabView; focus: Focus | null; moves: Moves | null; isQuiet: boolean }
+
 /** The settings, the client and the board. */
-function Around(props: {
-  layout: Market
-  view: RingLabView
-  focus: Focus | null
-  moves: Moves | null
-  isQuiet: boolean
-}) {
-  const { layout, view, focus, moves, isQuiet } = props
+function Around({ layout, view, focus, moves, isQuiet }: AroundProps) {
   const { board, stand, settings, sharesBoard } = layout
   const takesBoard = useShows('clients') && sharesBoard && !isQuiet
   const table = boardOf(view, focus, moves, useColors())
@@ -124,7 +112,7 @@ function Around(props: {
 }
 
 /** The stalls take the room that the client and the moving keys do not need. */
-function layoutOf(room: Room, processes: readonly Placed[], hasClients: boolean, isTall: boolean): StallsLayout {
+function layoutOf(room: Room, hasClients: boolean, isTall: boolean, processes: readonly Placed[]): StallsLayout {
   const market = marketIn(room)
   const { area, stand, street, aside } = market
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
@@ -138,7 +126,7 @@ function layoutOf(room: Room, processes: readonly Placed[], hasClients: boolean,
     spots.set(id, { x: middleOf(box).x, y: box.y + box.height * 0.55 - robot / 2, r: robot / 2 })
   for (const { id, beside } of processes)
     if (beside !== null) spots.set(id, { x: stand.x, y: stand.y - stand.size / 2, r: stand.size / 3 })
-  return { ...market, stand: { ...stand, speech: aside }, spots, stalls, robot }
+  return { ...market, stand: { ...stand, speech: aside }, spots, stalls, robot, horizon: height * 0.85 }
 }
 
 function Stall({ box, color, remainder }: { box: Box; color: string; remainder: number }) {
@@ -146,40 +134,20 @@ function Stall({ box, color, remainder }: { box: Box; color: string; remainder: 
   const width = box.width * 0.88
   const eave = y + height * 0.14
   const counter = y + height * 0.55
+  const back = { x: -width / 2, y: eave, width, height: counter - eave }
+  const front = { x: -width / 2 - 2, y: counter, width: width + 4, height: y + height - counter }
+  const sign = { x: -width * 0.46, y: y + height - 29, width: width * 0.92, height: 25 }
+  const wall = `color-mix(in srgb, ${color} 14%, var(--scene-wall))`
+  const text = width >= 102 && remainder < 10 ? `remainder ${remainder}` : `${remainder}`
   return (
     <g className="ring-stall" transform={`translate(${middleOf(box).x} 0)`}>
-      <rect
-        x={-width / 2}
-        y={eave}
-        width={width}
-        height={counter - eave}
-        strokeWidth={Math.min(4, width / 10)}
-        style={{ fill: `color-mix(in srgb, ${color} 14%, var(--scene-wall))`, stroke: 'var(--scene-wood-shade)' }}
-      />
+      <rect {...back} fill={wall} stroke="var(--scene-wood-shade)" strokeWidth={Math.min(4, width / 10)} />
       <g className="ring-awning">
         <Awning width={box.width * 0.96} top={y} eave={eave} color={color} />
       </g>
-      <rect
-        x={-width / 2 - 2}
-        y={counter}
-        width={width + 4}
-        height={y + height - counter}
-        rx={5}
-        style={{ fill: 'var(--scene-wood)' }}
-      />
+      <rect {...front} rx={5} fill="var(--scene-wood)" />
       {remainder >= 0 && width > 24 && (
-        <>
-          <rect x={-width * 0.46} y={y + height - 29} width={width * 0.92} height={25} rx={6} fill="#fffaf0" />
-          <Label
-            text={width >= 102 && remainder < 10 ? `remainder ${remainder}` : `${remainder}`}
-            y={y + height - 16}
-            width={width * 0.88}
-            size={17}
-            least={14}
-            weight={700}
-            color="#3c2d1c"
-          />
-        </>
+        <Plate box={sign} rx={6} fill={CREAM} text={text} size={17} least={14} {...PLATE_TEXT} />
       )}
     </g>
   )
@@ -199,7 +167,7 @@ function Awning({ width, top, eave, color }: Record<'width' | 'top' | 'eave', nu
   return (
     <>
       <path d={stripes(0)} fill={`color-mix(in oklch, ${color} 82%, white)`} />
-      <path d={stripes(1)} fill="#fffaf0" />
+      <path d={stripes(1)} fill={CREAM} />
       <path d={valance.join('')} opacity={0.1} />
     </>
   )
@@ -265,16 +233,13 @@ function Removals({ layout, moves, server }: { layout: StallsLayout; moves: read
     const x1 = middleOf(a).x + shift
     const x2 = middleOf(b).x - shift
     const shown = keys.slice(0, areDots ? 10 : 3)
+    const route = (t: number) => ({ x: x1 + (x2 - x1) * t * t * (3 - 2 * t), y: top + 4 * t * (1 - t) * (deep - top) })
     return (
       <g key={name} data-move={name}>
-        <Arrow
-          route={(t) => ({ x: x1 + (x2 - x1) * t * t * (3 - 2 * t), y: top + 4 * t * (1 - t) * (deep - top) })}
-          width={2.5}
-          color={color}
-        />
+        <Arrow route={route} width={2.5} color={color} />
         {shown.map(({ key }, k) => (
           <g key={key} transform={`translate(${(x1 + x2) / 2 + (k - (shown.length - 1) / 2) * size} ${deep})`}>
-            <Plate name={key} size={size} color={color} />
+            <RoundPlate name={key} size={size} color={color} />
           </g>
         ))}
       </g>

@@ -1,5 +1,5 @@
-import { type KeyboardEvent, useRef } from 'react'
-import { polar, type StartPictureProps, Tag, useDrag } from '../../../../ui/index.ts'
+import { useRef } from 'react'
+import { polar, slider, type StartPictureProps, Tag, useDrag } from '../../../../ui/index.ts'
 import { placeOfPosition, type RingStart } from '../../protocol/store/positions.ts'
 import { write } from '../../scripting/start/read.ts'
 import { angleOf, bandPath, CIRCLE, positionAt } from '../arcs.ts'
@@ -7,7 +7,6 @@ import { ownerColor } from '../colours.ts'
 import { spread } from './layout.ts'
 
 const RADIUS = 84
-const STEPS: Partial<Record<string, number>> = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 }
 
 /** A server's position, or a key's name. */
 type Subject = Record<string, string | undefined>
@@ -35,18 +34,12 @@ export function StartPicture({ state, onChange }: StartPictureProps<RingStart>) 
   const outside = apart(servers.flat(), size, RADIUS + 22)
   const inside = apart(positions, size, RADIUS - 22)
   const ownerOf = (at: number) => around.find((one) => one.at >= at) ?? around[0]
-  const mark = (at: number, out: number, name: string, text: string) => {
-    const { x, y } = polar({ x: 0, y: 0 }, angleOf((out > 0 ? outside : inside).get(at) ?? 0), RADIUS + out)
-    const onKeyDown = (event: KeyboardEvent<SVGElement>) => {
-      const step = STEPS[event.key]
-      if (step === undefined) return
-      event.preventDefault()
-      event.stopPropagation()
-      move(pick(event.currentTarget) ?? {}, nextFree(at, step, size, out > 0 ? servers.flat() : positions))
-    }
-    const values = { 'aria-valuemin': 0, 'aria-valuemax': size - 1, 'aria-valuenow': at, 'aria-valuetext': text }
-    const slider = { role: 'slider', tabIndex: 0, 'aria-label': name, ...values, onKeyDown }
-    return { transform: `translate(${x} ${y})`, 'data-drag': true, ...slider }
+  const mark = (subject: Subject, value: number, label: string, text: string) => {
+    const [places, out, taken] =
+      subject['name'] === undefined ? [outside, 22, servers.flat()] : [inside, -22, positions]
+    const { x, y } = polar({ x: 0, y: 0 }, angleOf(places.get(value) ?? 0), RADIUS + out)
+    const onStep = (step: number) => move(subject, nextFree(value, step, size, taken))
+    return { transform: `translate(${x} ${y})`, ...slider({ label, min: 0, max: size - 1, value, text, onStep }) }
   }
   return (
     <div ref={root} className="ring-start" hidden={tokens.length === 0}>
@@ -60,14 +53,18 @@ export function StartPicture({ state, onChange }: StartPictureProps<RingStart>) 
             />
           ))}
           {tokens.map(({ id, at, owner, color }) => (
-            <g key={id} {...mark(at, 22, `Server ${owner}`, `${at}`)} data-position={at}>
+            <g key={id} {...mark({ position: `${at}` }, at, `Server ${owner}`, `${at}`)} data-position={at}>
               <circle r={20} fill="transparent" />
               <Tag text={`${at}`} size={16} color={color} />
             </g>
           ))}
           {keys.map(([key, at], i) => (
             // oxlint-disable-next-line react/no-array-index-key -- a key that is named by its position is renamed as it moves
-            <g key={i} {...mark(at, -22, `Key ${key}`, `${at}, owned by server ${ownerOf(at)?.owner}`)} data-name={key}>
+            <g
+              key={i}
+              {...mark({ name: key }, at, `Key ${key}`, `${at}, owned by server ${ownerOf(at)?.owner}`)}
+              data-name={key}
+            >
               <circle r={16} fill="transparent" />
               <Tag hollow text={`${at}`} ink="var(--ink)" color={ownerOf(at)?.color ?? ''} />
             </g>

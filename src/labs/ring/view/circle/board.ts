@@ -64,12 +64,8 @@ function copiesTable(view: RingLabView, focus: Focus, colorOf: ColorOf): TableDa
     const text = isOwner ? own : hints[0] ? `${hints[0].value}, hint for ${who(hints[0].for)}` : 'stand-in, no copy'
     const wordings = copy && isOwner ? [`${text} ${versionText(copy, view.lastWrite)}`, text] : text
     const color = !isOwner ? 'var(--violet)' : lag === null ? undefined : 'var(--notice)'
-    return {
-      cells: [
-        { text: who(id), color: colorOf(i) },
-        { text: wordings, color },
-      ],
-    }
+    const name = { text: who(id), color: colorOf(i) }
+    return { cells: [name, { text: wordings, color }] }
   })
   return { title: `Copies of ${key.key}`, rows, turns: true }
 }

@@ -1,6 +1,7 @@
+import { sum } from 'd3-array'
 import { useEffect } from 'react'
 import { plural } from '../../../../kit/index.ts'
-import type { LabProps } from '../../../../ui/index.ts'
+import { type LabProps, Section } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { CompareForm } from './CompareForm.tsx'
 import { CompareTable } from './CompareTable.tsx'
@@ -18,8 +19,7 @@ export function Compare({ study }: LabProps<RingLabView>) {
     if (state.outcome === null && state.progress === null) begin(study)
   }, [study])
   return (
-    <section className="section compare">
-      <h3 className="section-title">Partitioners side by side</h3>
+    <Section className="compare" title="Partitioners side by side">
       <p className="dim">The same keys, placed by each rule. It is computed beside the run, which goes on.</p>
       <CompareForm onBegin={() => begin(study)} running={progress !== null} />
       {problem !== null && (
@@ -44,11 +44,10 @@ export function Compare({ study }: LabProps<RingLabView>) {
           <Costs results={outcome.results} />
         </div>
       )}
-    </section>
+    </Section>
   )
 }
 
 function summary(loads: readonly number[], rules: number): string {
-  const requests = loads.reduce((a, b) => a + b, 0)
-  return `${grouped(requests)} requests on ${grouped(loads.length)} ${loads.length === 1 ? 'server' : 'servers'}, by ${plural(rules, 'rule')}.`
+  return `${grouped(sum(loads))} requests on ${grouped(loads.length)} ${loads.length === 1 ? 'server' : 'servers'}, by ${plural(rules, 'rule')}.`
 }

@@ -15,7 +15,7 @@ export function CompareTable({ outcome: { results } }: { outcome: Outcome }) {
     <div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, so it must take the focus */}
       <div className="compare-scroll" tabIndex={0} role="region" aria-label="Figures of all rules">
-        <DataTable className="compare-table" dense columns={COLUMNS} rows={results} rowKey={({ kind }) => kind} />
+        <DataTable className="compare-table" dense columns={COLUMNS} rows={results} />
       </div>
       <p className="ring-caption">
         Any rule must move the keys that a new server gets, and those that {leaver} had when it leaves. What moves
@@ -25,22 +25,19 @@ export function CompareTable({ outcome: { results } }: { outcome: Outcome }) {
   )
 }
 
-const figure = (title: ReactNode, cell: Column<Compared>['cell']): Column<Compared> => ({
-  title,
-  cell,
-  align: 'end',
-  mono: true,
-})
+function figure(title: string, cell: Column<Compared>['cell'], meaning?: string): Column<Compared> {
+  return { title: <span title={meaning}>{title}</span>, cell, align: 'end', mono: true }
+}
+
+const theory = ({ expectedVariation: expected }: Compared) => (
+  <span className="dim">{expected === null ? '—' : percent(expected)}</span>
+)
 
 const COLUMNS: readonly Column<Compared>[] = [
   { title: 'Rule', cell: ({ kind }) => KINDS[kind].label, marks: ({ kind }) => ({ title: KINDS[kind].source }) },
-  figure(<span title="Standard deviation of the loads over their mean">Variation</span>, ({ variation }) =>
-    percent(variation),
-  ),
-  figure(<span title="The variation that theory predicts">Theory</span>, ({ expectedVariation: expected }) => (
-    <span className="dim">{expected === null ? '—' : percent(expected)}</span>
-  )),
-  figure(<span title="The greatest load over its ideal">Peak</span>, ({ peak }) => peak.toFixed(2)),
+  figure('Variation', ({ variation }) => percent(variation), 'Standard deviation of the loads over their mean'),
+  figure('Theory', theory, 'The variation that theory predicts'),
+  figure('Peak', ({ peak }) => peak.toFixed(2), 'The greatest load over its ideal'),
   figure('Join moves', ({ joinMoves }) => moved(joinMoves)),
   figure('Leave moves', ({ leaveMoves }) => moved(leaveMoves)),
   figure('Lookup', ({ lookup }) => (lookup === null ? '—' : nanoseconds(lookup))),

@@ -5,24 +5,16 @@ type TextKey = 'servers' | 'weights' | 'tokens' | 'bound' | 'slots' | 'count' | 
 
 export function FormField({ field, label, hint }: { field: TextKey; label: string; hint?: string }) {
   const value = useComparison((s) => s.form[field])
+  const inputMode = field === 'weights' ? 'text' : 'decimal'
   return (
-    <TextField
-      label={label}
-      inputMode={field === 'weights' ? 'text' : 'decimal'}
-      value={value}
-      placeholder={hint}
-      onChange={(text) => change({ [field]: text })}
-    />
+    <TextField {...{ label, value, inputMode }} placeholder={hint} onChange={(text) => change({ [field]: text })} />
   )
 }
 
+type ChoiceProps = { field: 'leaves' | 'hash' | 'source'; label: string; options: Record<string, string> }
+
 /** One of the form's choices. `options` has the label of each value. */
-export function FormChoice(props: {
-  field: 'leaves' | 'hash' | 'source'
-  label: string
-  options: Record<string, string>
-}) {
-  const { field, label, options } = props
+export function FormChoice({ field, label, options }: ChoiceProps) {
   const value = useComparison((s) => s.form[field])
   return (
     <label className="compare-field">

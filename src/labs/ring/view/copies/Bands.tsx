@@ -15,6 +15,7 @@ export function Bands({ layout, sets, world }: { layout: CopiesLayout; sets: Set
   // The cross of a single cut link can stand above the middle of a frame.
   const isBrief = !hasWall && world.cuts.length > 0
   const { columns, frameGap: gap, robot } = layout
+  const indent = hasWall ? CUT_LABEL + 2.5 * gap : 16
   const { written, read } = sets
   const boxesOf = (ids: readonly ProcessId[]) => [...columns].flatMap(([id, box]) => (ids.includes(id) ? box : []))
   const boxes = {
@@ -26,18 +27,11 @@ export function Bands({ layout, sets, world }: { layout: CopiesLayout; sets: Set
       {[...columns].map(([id, column]) => {
         if (!written.includes(id) || !read.includes(id)) return null
         const beside = (column.width - robot) / 2 - gap - 10
+        const words = { x: column.x + gap + 10 + beside / 2, y: column.y + 16 + robot * 0.6 }
         return (
           <g key={id} data-overlap={id}>
             <rect className="ring-glow" {...inset(column, gap + 10, 10)} rx={16} />
-            {beside > 62 && (
-              <Label
-                text="in both"
-                x={column.x + gap + 10 + beside / 2}
-                y={column.y + 16 + robot * 0.6}
-                size={beside > 80 ? 20 : 15}
-                weight={700}
-              />
-            )}
+            {beside > 62 && <Label text="in both" {...words} size={beside > 80 ? 20 : 15} weight={700} />}
           </g>
         )
       })}
@@ -46,13 +40,7 @@ export function Bands({ layout, sets, world }: { layout: CopiesLayout; sets: Set
           <rect key={`${name} ${box.x}`} className="ring-set" {...box} rx={20} style={{ color: COLORS[name] }} />
         )),
       )}
-      <Labels
-        name="written"
-        ids={written}
-        boxes={boxes.written}
-        isBrief={isBrief}
-        indent={hasWall ? CUT_LABEL + 2.5 * gap : 16}
-      />
+      <Labels name="written" ids={written} boxes={boxes.written} {...{ isBrief, indent }} />
       <Labels name="read" ids={read} boxes={boxes.read} indent={16} />
     </>
   )

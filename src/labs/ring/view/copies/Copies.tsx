@@ -1,6 +1,5 @@
-import { useCallback } from 'react'
 import { type Flying, plural, type ProcessId, seconds } from '../../../../kit/index.ts'
-import { Label, type LabProps, type Placed, type Room, Scene, StagePart, useShows, Wire } from '../../../../ui/index.ts'
+import { Label, type LabProps, type Room, Scene, StagePart, useLayout, useShows, Wire } from '../../../../ui/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { type Focus, focusOf, holdingOf, isBusy, type Sets, setsOf, updatedSince } from '../../view-model/focus.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
@@ -26,8 +25,8 @@ export function Copies(props: LabProps<RingLabView>) {
   const comparison = focus && comparisonOf(focus.key)
   const cast = useCast(view, focus, comparison, (keys?.length ?? 0) > 1)
   const { hasClocks, hasReplies, versioning } = cast
-  const message = useCallback((flight: Flying) => copyLookOf(flight, hasReplies, versioning), [hasReplies, versioning])
-  const layout = useLayout(JSON.stringify(cast))
+  const message = (flight: Flying) => copyLookOf(flight, hasReplies, versioning)
+  const layout = useLayout(layoutOf, cast)
   const sets = focus && setsOf(view, focus)
   const updated = focus === null ? [] : updatedSince(view, focus)
   const update = (world.config as RingConfig).readRepair ? 'repaired' : 'updated'
@@ -51,20 +50,19 @@ export function Copies(props: LabProps<RingLabView>) {
               <QuorumBoard box={laid.board} view={view} dispatch={props.dispatch} />
             </StagePart>
           )}
-          {view.servers.map(
-            (server) =>
-              laid.columns.has(server.id) && (
-                <Replica
-                  key={server.id}
-                  {...{ view, server, versioning }}
-                  layout={laid}
-                  keys={keys ?? (focus === null ? [] : [focus.key])}
-                  now={hasClocks ? at + server.clockError : null}
-                  isAsked={sets?.read.includes(server.id) ?? false}
-                  since={updated.includes(server.id) ? update : null}
-                />
-              ),
-          )}
+          {view.servers
+            .filter(({ id }) => laid.columns.has(id))
+            .map((server) => (
+              <Replica
+                key={server.id}
+                {...{ view, server, versioning }}
+                layout={laid}
+                keys={keys ?? (focus === null ? [] : [focus.key])}
+                now={hasClocks ? at + server.clockError : null}
+                isAsked={sets?.read.includes(server.id) ?? false}
+                since={updated.includes(server.id) ? update : null}
+              />
+            ))}
           <StagePart name="clients">
             {view.clients.map((client) => (
               <Customer key={client.id} {...props} {...{ client }} layout={laid} />
@@ -78,10 +76,10 @@ export function Copies(props: LabProps<RingLabView>) {
 
 function useCast(view: RingLabView, focus: Focus | null, comparison: Comparison | null, hasAllKeys: boolean): Cast {
   const holdings = focus === null ? [] : view.servers.map(({ id }) => holdingOf(focus.key, id, view))
-  const hasClocks = useShows(
-    'clocks',
-    view.servers.some(({ clockOffset, clockError }) => clockOffset !== 0 || Math.abs(clockError) >= seconds(1)),
+  const isSkewed = view.servers.some(
+    ({ clockOffset, clockError }) => clockOffset !== 0 || Math.abs(clockError) >= seconds(1),
   )
+  const hasClocks = useShows('clocks', isSkewed)
   const isRing = view.layout === 'ring'
   const hasVersions = useShows('versions', isRing)
   return {
@@ -98,9 +96,6 @@ function useCast(view: RingLabView, focus: Focus | null, comparison: Comparison 
   }
 }
 
-const useLayout = (cast: string) =>
-  useCallback((room: Room, all: readonly Placed[]) => layoutOf(JSON.parse(cast) as Cast, room, all), [cast])
-
 /** What lies behind the servers: the room, their links and the frames. */
 function Shop(
   props: { layout: CopiesLayout; room: Room; sets: Sets | null } & Pick<LabProps<RingLabView>, 'view' | 'world'>,
@@ -108,6 +103,8 @@ function Shop(
   const { layout, sets, view, world } = props
   const clients = useShows('clients') ? view.clients : []
   const { width, height } = props.room
+  const { floor, hidden } = layout
+  const corner = { x: width - 12, y: (layout.area?.y ?? 0) + 12, anchor: 'end' } as const
   const ids = [...layout.columns.keys()]
   const isAlone =
     ids.length === 1 &&
@@ -116,12 +113,7 @@ function Shop(
     new Set([...layout.stands.values()].map(({ x }) => x)).size === 1
   return (
     <>
-      <Cafe
-        {...{ width, height }}
-        floor={layout.floor}
-        margin={isAlone ? width / 2 - 190 : 0}
-        hasAwning={layout.vectors === null}
-      />
+      <Cafe {...{ width, height, floor }} margin={isAlone ? width / 2 - 190 : 0} hasAwning={!layout.vectors} />
       {ids.slice(1).map((id, i) => (
         <Wire key={id} from={ids[i] ?? ''} to={id} dashed />
       ))}
@@ -129,15 +121,8 @@ function Shop(
         <Connection key={client.id} {...{ client, layout, world }} />
       ))}
       <StagePart name="sets">{sets && <Bands {...{ layout, sets, world }} />}</StagePart>
-      {layout.hidden > 0 && (
-        <Label
-          text={`${plural(layout.hidden, 'other server')} not shown`}
-          x={width - 12}
-          y={(layout.area?.y ?? 0) + 12}
-          anchor="end"
-          size={14}
-          color="var(--dim)"
-        />
+      {hidden > 0 && (
+        <Label text={`${plural(hidden, 'other server')} not shown`} {...corner} size={14} color="var(--dim)" />
       )}
     </>
   )

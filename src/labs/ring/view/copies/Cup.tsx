@@ -1,4 +1,4 @@
-import type { Point } from '../../../../ui/index.ts'
+import { type Point, Stroke } from '../../../../ui/index.ts'
 
 /** The colour of each drink's cup, and of the drink. */
 const CUPS: Readonly<Record<string, readonly [string, string]>> = {
@@ -21,12 +21,7 @@ export function Cup({ drink, x, y, size }: Point & { drink: string; size: number
       <path d="M9 -4h3a6 6 0 0 1 0 12h-5" fill="none" stroke={cup} strokeWidth={3.5} />
       <path d="M-16 -7h26v11a13 12 0 0 1 -26 0z" fill={cup} stroke="#00000040" />
       <ellipse cx={-3} cy={-7} rx={13} ry={3.5} fill={liquid} stroke={cup} strokeWidth={2} />
-      <path
-        d="M-17 17h28M-7 -13q-2 -3 0 -6M1 -13q-2 -3 0 -6"
-        fill="none"
-        strokeWidth={2}
-        style={{ stroke: 'var(--line-strong)' }}
-      />
+      <Stroke d="M-17 17h28M-7 -13q-2 -3 0 -6M1 -13q-2 -3 0 -6" color="var(--line-strong)" />
     </g>
   )
 }

@@ -1,13 +1,15 @@
 import { nameIds, who, type WorldView } from '../../../../kit/index.ts'
 import {
   Arrow,
-  Label,
+  Cross,
   type LabProps,
   Mark,
   pathOf,
+  Plate,
   routeIn,
   setInputs,
   StagePart,
+  Stroke,
   Tag,
   useForbidden,
   useInputs,
@@ -48,14 +50,10 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
       setInputs(inputsAfter(operation))
       dispatch({ type: 'invoke', client: id, operation: { ...operation, via: home } })
     }
+    const label = `${who(id)}: ${text.toLowerCase()} ${key} at ${who(home)}`
     return (
-      <Mark
-        id={`${text} ${id}`}
-        label={`${who(id)}: ${text.toLowerCase()} ${key} at ${who(home)}`}
-        at={stand.buttons[place] ?? stand}
-        onPress={press}
-      >
-        <Face {...{ text, color, width }} />
+      <Mark id={`${text} ${id}`} label={label} at={stand.buttons[place] ?? stand} onPress={press}>
+        <Plate {...{ text, color, width }} height={30} rx={15} stroke={color} strokeWidth={1.5} />
       </Mark>
     )
   }
@@ -99,12 +97,11 @@ export function Connection({ client, world, layout }: { client: ClientView; worl
   if (!isSilent) return <Arrow route={(t) => route(1 - t)} width={3} gap={14} color={READ} />
   if (obstacle === 'paused') return <Arrow route={route} width={4} color={READ} />
   const end = obstacle === 'cut' ? 0.5 : 1
-  const { x, y } = route(end)
   return (
-    <g className="ring-line" strokeWidth={4} style={{ stroke: READ }}>
-      <path d={pathOf(route, 0, end)} />
-      <path d={`M${x - 8} ${y - 8}l16 16m0 -16l-16 16`} stroke="var(--fault)" />
-    </g>
+    <>
+      <Stroke d={pathOf(route, 0, end)} width={4} color={READ} />
+      <Cross {...route(end)} r={8} width={4} />
+    </>
   )
 }
 
@@ -124,18 +121,3 @@ function withSeen(words: Words | null, client: ClientView, { vectors }: CopiesLa
 }
 
 const viaOf = ({ receipt }: ClientView) => (receipt?.outcome.type === 'read' ? receipt.outcome.via : undefined)
-
-const Face = ({ text, color, width }: { text: string; color: string; width: number }) => (
-  <>
-    <rect
-      x={-width / 2}
-      y={-15}
-      width={width}
-      height={30}
-      rx={15}
-      strokeWidth={1.5}
-      style={{ fill: 'var(--panel)', stroke: color }}
-    />
-    <Label text={text} weight={640} color={color} />
-  </>
-)

@@ -1,4 +1,4 @@
-import { type Box, Label, textWidth } from '../../../../ui/index.ts'
+import { type Box, Label, Stroke, textWidth } from '../../../../ui/index.ts'
 import { Cup, isDrink } from './Cup.tsx'
 
 export interface Entry {
@@ -26,34 +26,16 @@ export function Line({ box, name, value, stamp, isDropped }: Entry & { box: Box 
   const x = isBeside ? box.x + 10 : -(Math.min(room, Math.max(width, textWidth(version ?? '', 15, 640))) + cup + 4) / 2
   const y = box.y + box.height / 2
   const left = { x: x + cup + 4, anchor: 'start', width: room } as const
+  const line = isStacked ? y - 9 : y
+  const versionPlace = isBeside
+    ? ({ x: -box.x - 10, y, anchor: 'end', size: 17 } as const)
+    : { ...left, y: y + 9, size: Math.min(size, 15) }
   return (
     <g className="ring-value" data-value={value}>
-      {isDropped && (
-        <path
-          className="ring-line"
-          d={`M${x} ${isStacked ? y - 9 : y}h${width + cup + 8}`}
-          strokeWidth={2.5}
-          style={{ stroke: 'var(--notice)' }}
-        />
-      )}
+      {isDropped && <Stroke d={`M${x} ${line}h${width + cup + 8}`} width={2.5} color="var(--notice)" />}
       {cup > 0 && drinks.map((drink, i) => <Cup key={drink} {...{ drink, y }} x={x + each * (i + 0.5)} size={each} />)}
-      <Label
-        {...left}
-        text={text}
-        y={isStacked ? y - 9 : y}
-        size={isStacked ? Math.min(size, 16) : size}
-        weight={700}
-      />
-      {version !== undefined && (
-        <Label
-          text={stamp ?? ''}
-          {...(isBeside
-            ? { x: -box.x - 10, y, anchor: 'end', size: 17 }
-            : { ...left, y: y + 9, size: Math.min(size, 15) })}
-          weight={640}
-          color="var(--blue)"
-        />
-      )}
+      <Label {...left} text={text} y={line} size={isStacked ? Math.min(size, 16) : size} weight={700} />
+      {version !== undefined && <Label text={stamp ?? ''} {...versionPlace} weight={640} color="var(--blue)" />}
     </g>
   )
 }

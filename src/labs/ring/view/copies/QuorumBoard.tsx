@@ -1,15 +1,6 @@
+import { range } from 'd3-array'
 import { plural } from '../../../../kit/index.ts'
-import {
-  type Box,
-  Card,
-  Label,
-  type LabProps,
-  Mark,
-  steps,
-  useForbidden,
-  usePicture,
-  useShows,
-} from '../../../../ui/index.ts'
+import { type Box, Card, Label, type LabProps, Mark, useForbidden, usePicture, useShows } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { READ, WRITE } from '../stage/messages.ts'
 import { settingsText } from '../describe.ts'
@@ -43,49 +34,31 @@ export function QuorumBoard({ box, view, dispatch }: BoardProps) {
   const promises = promisesOf(view, isFree)
   const color = overlap && poolOf(view) === n ? 'var(--ok)' : 'var(--notice)'
   const line = { x: box.x + box.width / 2, width: box.width - 16 }
+  const brief = hasPromise ? [`${sum}. ${promises[0]}`, ...promises] : 'W must confirm, and R must answer.'
   if (box.height < 100)
     return (
       <g className="ring-settings">
         <Card {...box} rx={14} />
-        <Label {...line} text={settingsText(view)} y={box.y + 20} size={17} least={13} weight={700} />
-        <Label
-          {...line}
-          text={hasPromise ? [`${sum}. ${promises[0]}`, ...promises] : 'W must confirm, and R must answer.'}
-          y={box.y + 44}
-          size={14}
-          weight={640}
-          color={color}
-        />
+        <Label {...line} text={settingsText(view)} y={box.y + 20} size={17} weight={700} />
+        <Label {...line} text={brief} y={box.y + 44} size={14} weight={640} color={color} />
       </g>
     )
   const step = Math.min(isFree ? 88 : 104, (box.height - (isFree ? 112 : 72)) / 3)
+  const foot = box.y + step * 3
   return (
     <g className="ring-settings">
       <Card {...box} />
       <QuorumBars {...{ box, step, view, dispatch, hasPromise }} />
-      <Label
-        {...line}
-        text={hasPromise ? sum : ''}
-        y={box.y + step * 3 + 18}
-        size={21}
-        least={14}
-        weight={700}
-        color={color}
-      />
-      <Label {...line} text={hasPromise ? promises : ''} y={box.y + step * 3 + 44} size={15} least={14} color={color} />
+      {hasPromise && <Label {...line} text={sum} y={foot + 18} size={21} least={14} weight={700} color={color} />}
+      {hasPromise && <Label {...line} text={promises} y={foot + 44} least={14} color={color} />}
       {(isFree || sloppy) && <SloppySwitch {...{ box, view, dispatch }} />}
     </g>
   )
 }
 
 /** A bar each for N, W and R. W fills its bar from the left and R from the right, so the marked cells always overlap. */
-export function QuorumBars({
-  box,
-  step,
-  view,
-  dispatch,
-  hasPromise,
-}: BoardProps & { step: number; hasPromise: boolean }) {
+export function QuorumBars(props: BoardProps & { step: number; hasPromise: boolean }) {
+  const { box, step, view, dispatch, hasPromise } = props
   const { n } = view
   const { r, w } = view.needs
   const pool = poolOf(view)
@@ -122,27 +95,20 @@ interface RowProps
 }
 
 function Row({ name, value, says, color, of, most, x, y, width, pitch, isMirrored, onSet }: RowProps) {
+  const cell = { y: 18, width: pitch - 4, height: 12, rx: 6, stroke: 'transparent', strokeWidth: 4 }
+  const pressOf = (to: number) =>
+    onSet && to <= most && { className: 'mark', 'data-sets': `${name}=${to}`, onClick: () => to !== value && onSet(to) }
   return (
     <g transform={`translate(${x} ${y})`}>
       <Label text={`${name} = ${value}`} anchor="start" size={22} weight={700} color={color} />
       <Label text={says} x={width} y={2} anchor="end" />
-      {steps(0, of, 1).map((i) => (
+      {range(of).map((i) => (
         <rect
           key={i}
-          {...(onSet &&
-            i < most && {
-              className: 'mark',
-              'data-sets': `${name}=${i + 1}`,
-              onClick: () => i + 1 !== value && onSet(i + 1),
-            })}
-          stroke="transparent"
-          strokeWidth={4}
+          {...cell}
+          {...pressOf(i + 1)}
           x={(isMirrored ? of - 1 - i : i) * pitch}
-          y={18}
-          width={pitch - 4}
-          height={12}
-          rx={6}
-          style={{ fill: i < value ? color : 'var(--track)' }}
+          fill={i < value ? color : 'var(--track)'}
         />
       ))}
     </g>
@@ -154,14 +120,9 @@ function SloppySwitch({ box, view: { sloppy }, dispatch }: BoardProps) {
   const press = () =>
     !isFixed &&
     dispatch({ type: 'configure', config: sloppy ? { sloppyQuorum: false } : { sloppyQuorum: true, hints: 'next' } })
+  const at = { x: box.x + 16, y: box.y + box.height - 26 }
   return (
-    <Mark
-      id="sloppy"
-      label="Sloppy quorum"
-      selected={sloppy}
-      at={{ x: box.x + 16, y: box.y + box.height - 26 }}
-      onPress={press}
-    >
+    <Mark id="sloppy" label="Sloppy quorum" selected={sloppy} at={at} onPress={press}>
       <rect y={-18} width={box.width - 32} height={36} fill="transparent" />
       <rect y={-10} width={36} height={20} rx={10} style={{ fill: sloppy ? 'var(--violet)' : 'var(--field)' }} />
       <circle cx={sloppy ? 26 : 10} r={7} style={{ fill: 'var(--panel)' }} />

@@ -1,5 +1,5 @@
 import { type Micros, nameIds, who } from '../../../../kit/index.ts'
-import { Label, useShows, Tag } from '../../../../ui/index.ts'
+import { type Box, column, inset, Label, useShows, Tag } from '../../../../ui/index.ts'
 import { dotText, sameDot, stampText, type Version } from '../../protocol/store/versions.ts'
 import { type Holding, holdingOf } from '../../view-model/focus.ts'
 import type { KeyView, RingLabView, ServerView } from '../../view-model/view-types.ts'
@@ -44,17 +44,14 @@ export function Replica({ server, layout, keys, versioning, now, isAsked, since,
   const box = { x: -card.width / 2, y: robot / 2 - lift + 4, ...card }
   const note = noteOf(view, server, first && { ...first, lag }, isAsked, since)
   const color = colorOf(view, server, lag !== null, first?.isOwner === false)
+  const dial =
+    card.width < 220
+      ? { x: 0, y: -lift - robot * 0.72 - 12, r: 0 }
+      : { x: robot * 0.55 + 46, y: -lift - 12, r: robot * 0.27 }
+  const boxes = column(inset(box, 0, 5), lines.length)
   return (
     <Robot {...{ view, server, lift, color }} size={robot}>
-      {now !== null && (
-        <Clock
-          now={now}
-          offset={server.clockError}
-          {...(card.width < 220
-            ? { x: 0, y: -lift - robot * 0.72 - 12, r: 0 }
-            : { x: robot * 0.55 + 46, y: -lift - 12, r: robot * 0.27 })}
-        />
-      )}
+      {now !== null && <Clock now={now} offset={server.clockError} {...dial} />}
       <rect
         className="ring-copy"
         {...box}
@@ -63,24 +60,11 @@ export function Replica({ server, layout, keys, versioning, now, isAsked, since,
         data-hint={(isHint && !first?.isOwner) || undefined}
         data-empty={lines.length === 0 || undefined}
       />
-      {lines.length === 0 && (
-        <Label
-          text={first?.isOwner === false ? '' : ['no copy', '–']}
-          y={box.y + box.height / 2}
-          width={box.width - 8}
-          color="var(--dim)"
-        />
+      {lines.length === 0 && first?.isOwner !== false && (
+        <Label text={['no copy', '–']} box={inset(box, 4)} color="var(--dim)" />
       )}
       {lines.map((line, i) => (
-        <Line
-          key={`${line.name} ${line.value} ${line.stamp?.[0]}`}
-          {...line}
-          box={{
-            ...box,
-            y: box.y + 5 + (i * (box.height - 10)) / lines.length,
-            height: (box.height - 10) / lines.length,
-          }}
-        />
+        <Line key={`${line.name} ${line.value} ${line.stamp?.[0]}`} {...line} box={boxes[i] as Box} />
       ))}
       {note !== null && (
         <Tag className="ring-note" {...note} y={box.y + box.height + 13} width={card.width + 6} hollow={!isHint} />

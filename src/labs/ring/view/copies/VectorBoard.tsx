@@ -39,31 +39,16 @@ export function VectorBoard({ box, of: key, comparison }: BoardProps) {
   const actors = all.length * 20 <= box.height - 66 ? all : all.filter((by) => before[by] !== after[by])
   const withSign = (cells: Cell[], sign: Cell) => (judged ? cells.toSpliced(compared.length - 1, 0, sign) : cells)
   const rows = actors.map((by) => {
-    const sign = {
-      text: signOf(before[by], after[by]),
-      color: before[by] === after[by] ? 'var(--dim)' : 'var(--orange)',
-    }
-    return {
-      cells: [
-        { text: who(by), color: 'var(--dim)' },
-        ...withSign(
-          columns.map((one) => entryOf(one, by)),
-          sign,
-        ),
-      ],
-    }
+    const color = before[by] === after[by] ? 'var(--dim)' : 'var(--orange)'
+    const entries = columns.map((one) => entryOf(one, by))
+    const cells = withSign(entries, { text: signOf(before[by], after[by]), color })
+    return { cells: [{ text: who(by), color: 'var(--dim)' }, ...cells] }
   })
   const names = columns.map(({ name, own }) => ({ text: name, color: own ? 'var(--ink)' : 'var(--violet)' }))
   const title = actors === all ? 'Version vectors' : `${actors.length} of ${all.length} entries`
-  return (
-    <Table
-      {...{ box, rows }}
-      part="vectors"
-      title={box.height > 200 ? title : undefined}
-      heads={['', ...withSign(names, {})]}
-      foot={{ text: verdictOf(judged) }}
-    />
-  )
+  const heads = ['', ...withSign(names, {})]
+  const foot = { text: verdictOf(judged) }
+  return <Table {...{ box, heads, rows, foot }} part="vectors" title={box.height > 200 ? title : undefined} />
 }
 
 const joined = (some: readonly Column[]) => some.reduce<VersionVector>((all, { vector }) => joinClocks(all, vector), {})

@@ -60,7 +60,7 @@ const NARROW = { margin: 2, forClients: 90, forClocks: 28, cardGap: 22, spotGap:
 
 /** The boards stand above the servers, where there is room for one. */
 function boardsAbove(cast: Cast, width: number, height: number) {
-  const hasBoard = cast.hasBoard
+  const { hasBoard } = cast
   const hasVectors = cast.hasVectors && height >= 380
   const box = { x: 8, y: 8, width: width - 16, height: hasVectors ? 138 : 62 }
   return {
@@ -86,7 +86,7 @@ const LEAST_COLUMN = 84
 /** With less height than this, the clients give way to the data. */
 const LEAST_STAND = 64
 
-export function layoutOf(cast: Cast, { width, height, narrow }: Room, processes: readonly Placed[]): CopiesLayout {
+export function layoutOf({ width, height, narrow }: Room, cast: Cast, processes: readonly Placed[]): CopiesLayout {
   // Beside a panel, the clients' words need the width more than the board does.
   const isAbove = narrow || (width < 860 && height >= 400 && !cast.hasVectors)
   const { left, top, ...boards } = isAbove ? boardsAbove(cast, width, height) : boardsBeside(cast, width, height)
@@ -112,15 +112,9 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room, processes:
   const y = main.y + Math.max(14 + (cast.isCentred ? 44 : 30) * unit, cast.hasClients ? 0 : (main.height - tall) / 2)
   const columns = new Map(ids.map((id, i) => [id, { ...(cells[i] as Box), y, height: tall }]))
   const spots = new Map<ProcessId, Spot>()
-  for (const [id, column] of columns) {
-    const body = robot + card.height + 4
-    spots.set(id, {
-      x: middleOf(column).x,
-      y: y + tall - 39 - body / 2,
-      width: Math.max(robot, card.width - spotGap),
-      height: body,
-    })
-  }
+  const body = { width: Math.max(robot, card.width - spotGap), height: robot + card.height + 4 }
+  for (const [id, column] of columns)
+    spots.set(id, { x: middleOf(column).x, y: y + tall - 39 - body.height / 2, ...body })
   const clients = processes.filter(({ beside }) => beside !== null)
   const isAligned = ids.length <= 3 && clients.every(({ beside }) => columns.has(beside ?? ''))
   const below = { ...main, y: y + tall + 26, height: height - (y + tall + 26) }
@@ -148,12 +142,8 @@ function centredIn(floor: Box, standIn: (box: Box) => Counter): Counter {
 
 function speaksBelow(box: Box): Counter {
   const size = clamp(box.height - 116, 40, 96)
-  const speech = {
-    x: box.x + 3,
-    y: box.y + size + 34,
-    width: box.width - 6,
-    height: Math.min(74, box.height - size - 36),
-  }
+  const height = Math.min(74, box.height - size - 36)
+  const speech = { x: box.x + 3, y: box.y + size + 34, width: box.width - 6, height }
   const y = box.y + size + 2
   const buttons = [4, -32].map((down) => ({ x: speech.x + speech.width - 28, y: y + down }))
   return { x: box.x + box.width * 0.26, y, size, speech, buttons, buttonWidth: 56 }

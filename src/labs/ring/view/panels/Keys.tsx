@@ -1,5 +1,5 @@
 import { plural } from '../../../../kit/index.ts'
-import { DataTable, type LabProps } from '../../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../../ui/index.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { actionOf } from '../../view-model/focus.ts'
 import { choose, hover, useFollowed } from '../selection.ts'
@@ -27,32 +27,24 @@ export function Keys(props: LabProps<RingLabView>) {
 
 function Table(props: Pick<LabProps<RingLabView>, 'view' | 'setWindow'> & { picked: string | null }) {
   const { view, picked, setWindow } = props
+  const columns: Column<KeyView>[] = [
+    { title: 'Key', cell: ({ key }) => <KeyButton name={key} picked={key === picked} action={actionOf(view)} /> },
+    { title: 'Owners, in the order of the preference list', cell: (entry) => <Copies view={view} entry={entry} /> },
+  ]
   return (
-    <section className="section">
-      <h3 className="section-title">
-        {plural(view.keyCount, 'key')}, {standingOfAll(view)}
-      </h3>
+    <Section title={`${plural(view.keyCount, 'key')}, ${standingOfAll(view)}`}>
       {view.keyCount === 0 ? (
         <p className="dim">Nothing is stored yet. Write a key, or switch the workload on.</p>
       ) : (
         <DataTable
-          columns={[
-            {
-              title: 'Key',
-              cell: ({ key }) => <KeyButton name={key} picked={key === picked} action={actionOf(view)} />,
-            },
-            {
-              title: 'Owners, in the order of the preference list',
-              cell: (entry) => <Copies view={view} entry={entry} />,
-            },
-          ]}
+          columns={columns}
           rows={view.keys}
           rowKey={({ key }) => key}
           rowMarks={({ key }) => ({ 'data-selected': key === picked || undefined })}
         />
       )}
       {view.keyCount > view.keys.length && <Window view={view} setWindow={setWindow} />}
-    </section>
+    </Section>
   )
 }
 

@@ -1,5 +1,5 @@
 import { percent, plural, who } from '../../../../kit/index.ts'
-import { Facts, type LabProps, Tool } from '../../../../ui/index.ts'
+import { Facts, type LabProps, Section, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
 import { LADDER } from './ladder.ts'
@@ -18,8 +18,7 @@ export function Load(props: LabProps<RingLabView>) {
 function Ladder({ view, begin }: LabProps<RingLabView>) {
   const here = LADDER.find(({ layout }) => layout === view.layout)
   return (
-    <section className="section">
-      <h3 className="section-title">From one server to the ring</h3>
+    <Section title="From one server to the ring">
       <div className="ring-line-up" role="group" aria-label="Setups; each begins a new run">
         {LADDER.map(({ layout, title, about, servers }, i) => (
           <Tool
@@ -35,7 +34,7 @@ function Ladder({ view, begin }: LabProps<RingLabView>) {
         ))}
       </div>
       {here && <Facts facts={Object.entries({ Is: here.about, Solves: here.solves, Brings: here.brings })} />}
-    </section>
+    </Section>
   )
 }
 
@@ -59,8 +58,7 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
     }
   }
   return (
-    <section className="section">
-      <h3 className="section-title">Copies on each server</h3>
+    <Section title="Copies on each server">
       <PanelTable heads={['server', 'copies', view.circle ? 'of the circle' : '']} rows={shown.map(rowOf)} />
       <p className="ring-caption">
         {total === 0
@@ -68,6 +66,6 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
           : `The mean is ${even.toFixed(1)}, and the busiest server has ${(most / even).toFixed(2)} times that.`}
         {isCut && ` The ${MOST_BARS} with most of ${view.servers.length} are shown.`}
       </p>
-    </section>
+    </Section>
   )
 }

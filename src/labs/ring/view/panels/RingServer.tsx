@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { formatDuration, listOf, percent, plural, readDecimal, who, whoAll } from '../../../../kit/index.ts'
-import { Facts, type LabProps, ServerSelect, TextField, Tool } from '../../../../ui/index.ts'
+import { Facts, type LabProps, Section, ServerSelect, TextField, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { act } from '../../view-model/act.ts'
 import { positionText } from '../arcs.ts'
@@ -11,17 +11,15 @@ import { placeOfPosition } from '../../protocol/store/positions.ts'
 /** The state of the selected server, or else the first. */
 export function RingServer(props: LabProps<RingLabView>) {
   const { view, selected, onSelect, setWindow } = props
-  const place = Math.max(
-    0,
-    view.servers.findIndex(({ id }) => id === selected),
-  )
+  const picked = view.servers.findIndex(({ id }) => id === selected)
+  const place = Math.max(0, picked)
   // Frames include only the displayed server's tokens.
   useEffect(() => setWindow({ server: place }), [place, setWindow])
   const server = view.servers[place]
   if (server === undefined) return null
   return (
     <>
-      <section className="section">
+      <Section>
         <div className="server-head">
           <i style={{ background: ownerColor(place) }} />
           <h3>{who(server.id)}</h3>
@@ -30,7 +28,7 @@ export function RingServer(props: LabProps<RingLabView>) {
         </div>
         <p className="ring-says">{sentenceOf(view, server)}</p>
         <ServerFacts view={view} server={server} at={props.at} />
-      </section>
+      </Section>
       <Hints server={server} />
       {view.layout === 'ring' && <Tokens {...props} server={server} />}
     </>
@@ -70,43 +68,41 @@ function roleOf({ layout, servers }: RingLabView, id: string): string {
 
 function ServerFacts({ view, server, at }: { view: RingLabView; server: ServerView; at: number }) {
   const { suspects, coordinating, differs, ring, root, keys, share, behind, rack } = server
-  const facts: [name: string, text: string, isBad?: boolean][] = [
-    ['Holds', `${plural(keys, 'key')}${server.first > 0 ? `, first owner of ${server.first}` : ''}`],
-  ]
-  if (share !== null) facts.push(['Share', `${percent(share, 1)} of the circle`])
-  if (behind !== null)
-    facts.push([
-      'Lag',
-      behind === 0 ? 'has all that the leader has' : `${plural(behind, 'key')} behind the leader`,
-      behind > 0,
-    ])
-  if (rack !== null) facts.push(['Rack', rack])
-  facts.push(['Coordinates', plural(coordinating, 'request')])
-  if (view.layout === 'ring')
-    facts.push(['Its ring', `${hex(ring)}${differs ? ', another than most know' : ', as most know it'}`, differs])
-  facts.push(['Merkle root', hex(root)])
-  const avoided = suspects.filter(({ until }) => until > at)
-  if (avoided.length > 0) {
-    const text = avoided.map(
-      ({ server: id, until }) => `${who(id)} for ${formatDuration(Math.ceil((until - at) / 100_000) * 100_000)}`,
-    )
-    facts.push(['Avoids', text.join(', ')])
-  }
-  return <Facts facts={facts} />
+  const lag = behind === 0 ? 'has all that the leader has' : `${plural(behind ?? 0, 'key')} behind the leader`
+  const avoided = suspects
+    .filter(({ until }) => until > at)
+    .map(({ server: id, until }) => `${who(id)} for ${formatDuration(Math.ceil((until - at) / 100_000) * 100_000)}`)
+  return (
+    <Facts
+      facts={[
+        ['Holds', `${plural(keys, 'key')}${server.first > 0 ? `, first owner of ${server.first}` : ''}`],
+        share !== null && ['Share', `${percent(share, 1)} of the circle`],
+        behind !== null && ['Lag', lag, behind > 0],
+        rack !== null && ['Rack', rack],
+        ['Coordinates', plural(coordinating, 'request')],
+        view.layout === 'ring' && [
+          'Its ring',
+          `${hex(ring)}, ${differs ? 'another than most know' : 'as most know it'}`,
+          differs,
+        ],
+        ['Merkle root', hex(root)],
+        avoided.length > 0 && ['Avoids', avoided.join(', ')],
+      ]}
+    />
+  )
 }
 
 const hex = (digest: number): string => (digest >>> 0).toString(16).padStart(8, '0')
 
 function Hints({ server }: { server: ServerView }) {
   return (
-    <section className="section">
-      <h3 className="section-title">Hints that wait: {hintCount(server)}</h3>
+    <Section title={`Hints that wait: ${hintCount(server)}`}>
       {server.hints.length === 0 ? (
         <p className="dim">It keeps nothing for others.</p>
       ) : (
         <Facts facts={server.hints.map((hint) => [`for ${who(hint.for)}`, hint.keys.join(', ')])} />
       )}
-    </section>
+    </Section>
   )
 }
 
@@ -131,8 +127,7 @@ function Tokens({ view, server, dispatch }: LabProps<RingLabView> & { server: Se
     setTo('')
   }
   return (
-    <section className="section">
-      <h3 className="section-title">Tokens: {tokens.length}</h3>
+    <Section title={`Tokens: ${tokens.length}`}>
       <form
         className="ring-line-up"
         onSubmit={(event) => {
@@ -167,6 +162,6 @@ function Tokens({ view, server, dispatch }: LabProps<RingLabView> & { server: Se
         </Tool>
       </form>
       <p className="ring-caption">{why ?? 'Keys between the two places are handed to their new owners.'}</p>
-    </section>
+    </Section>
   )
 }

@@ -1,30 +1,29 @@
 import { useEffect, useState } from 'react'
 import { listOf, plural, who } from '../../../../kit/index.ts'
-import { type LabProps, PanelDrawing, ServerSelect, Tool } from '../../../../ui/index.ts'
+import { type LabProps, PanelDrawing, Section, ServerSelect, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, TreesView } from '../../view-model/view-types.ts'
 import { act } from '../../view-model/act.ts'
 import { levelsCompared, MerkleTree } from '../trees/MerkleTree.tsx'
 
 /** Two servers' Merkle trees over their shared keys, showing differences and comparisons in flight. */
-export function Trees(props: LabProps<RingLabView>) {
-  const { view, selected, dispatch, setWindow } = props
+export function Trees({ view, selected, onSelect, dispatch, setWindow }: LabProps<RingLabView>) {
+  const { servers } = view
   const [other, setOther] = useState<string | null>(null)
-  const a = Math.max(
-    0,
-    view.servers.findIndex(({ id }) => id === selected),
-  )
-  const wished = view.servers.findIndex(({ id }) => id === other)
-  const b = wished >= 0 && wished !== a ? wished : (a + 1) % Math.max(1, view.servers.length)
+  const picked = servers.findIndex(({ id }) => id === selected)
+  const a = Math.max(0, picked)
+  const wished = servers.findIndex(({ id }) => id === other)
+  const b = wished >= 0 && wished !== a ? wished : (a + 1) % Math.max(1, servers.length)
   // Frames include the two trees only while this panel is open.
   useEffect(() => {
     setWindow({ treeA: a, treeB: b })
     return () => setWindow({ treeA: -1, treeB: -1 })
   }, [a, b, setWindow])
-  const left = view.servers[a]
-  const right = view.servers[b]
+  const left = servers[a]
+  const right = servers[b]
   if (left === undefined || right === undefined || left === right) {
     return <p className="section dim">It takes two servers to compare.</p>
   }
+  const others = servers.filter((server) => server !== left)
   const why =
     left.status !== 'up'
       ? `${who(left.id)} is ${left.status}`
@@ -32,24 +31,11 @@ export function Trees(props: LabProps<RingLabView>) {
         ? 'Each key has one copy'
         : null
   return (
-    <section className="section">
-      <h3 className="section-title">Merkle trees over what both should hold</h3>
+    <Section title="Merkle trees over what both should hold">
       <div className="ring-line-up">
-        <ServerSelect
-          label="First server"
-          className="small"
-          servers={view.servers}
-          value={left.id}
-          onChange={props.onSelect}
-        />
+        <ServerSelect label="First server" className="small" servers={servers} value={left.id} onChange={onSelect} />
         <span>with</span>
-        <ServerSelect
-          label="Second server"
-          className="small"
-          servers={view.servers.filter((server) => server !== left)}
-          value={right.id}
-          onChange={setOther}
-        />
+        <ServerSelect label="Second server" className="small" servers={others} value={right.id} onChange={setOther} />
         <Tool
           className="button small"
           disabled={why}
@@ -60,7 +46,7 @@ export function Trees(props: LabProps<RingLabView>) {
         </Tool>
       </div>
       {view.trees === null ? <p className="dim">…</p> : <TreeDiagram trees={view.trees} />}
-    </section>
+    </Section>
   )
 }
 

@@ -1,5 +1,5 @@
 import { listOf, who } from '../../../../kit/index.ts'
-import { Arrow, curved, DataTable, Label, type Point } from '../../../../ui/index.ts'
+import { Arrow, curved, DataTable, Label, type Point, Section } from '../../../../ui/index.ts'
 import { isLater, stampText } from '../../protocol/store/versions.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { clockText, type Order, standingOf } from '../../view-model/standing.ts'
@@ -15,18 +15,13 @@ const ROW = 56
 export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyView }) {
   const nodes = versionGraph(entry)
   const spots = spotsOf(nodes)
-  const deep = Math.max(0, ...nodes.map(({ depth }) => depth))
+  const title = `Versions of ${entry.key}`
+  const width = Math.max(0, ...nodes.map(({ depth }) => depth)) * STEP + WIDTH + 4
   const height = Math.max(0, ...[...spots.values()].map(({ y }) => y)) + ROW
   return (
-    <section className="section ring-versions" aria-label={`Versions of ${entry.key}`}>
-      <h3 className="section-title">Versions of {entry.key} on its replicas</h3>
+    <Section className="ring-versions" label={title} title={`${title} on its replicas`}>
       {nodes.length > 0 && (
-        <svg
-          viewBox={`-2 -2 ${deep * STEP + WIDTH + 4} ${height}`}
-          style={{ width: deep * STEP + WIDTH + 4 }}
-          role="img"
-          aria-label={wordsOf(nodes, view)}
-        >
+        <svg viewBox={`-2 -2 ${width} ${height}`} style={{ width }} role="img" aria-label={wordsOf(nodes, view)}>
           {nodes.flatMap((node) =>
             node.after.map((later) => (
               <Edge key={`${node.dot} ${later}`} from={spots.get(node.dot)} to={spots.get(later)} />
@@ -48,7 +43,7 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
         vector is its dot, together with all that its writer had seen. A replica’s vector has the larger of each entry.
       </p>
       <Replicas view={view} entry={entry} />
-    </section>
+    </Section>
   )
 }
 
@@ -64,7 +59,6 @@ function Replicas({ view, entry }: { view: RingLabView; entry: KeyView }) {
         { title: 'Version vector', cell: ({ versions }) => (versions ? clockText(versions) : '–'), mono: true },
       ]}
       rows={[...entry.copies, ...missing]}
-      rowKey={(_, index) => index}
     />
   )
 }

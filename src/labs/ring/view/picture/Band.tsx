@@ -27,6 +27,7 @@ export const Band = memo(
     const [inner, outer] = isPlain ? [-band * 1.25, band * 1.25] : [band / 2 + 4, band / 2 + 12]
     const glow = (part: TokenRange) => bandPath(part, radius + inner, radius + outer)
     const hasHandles = !isPlain && circle.at.length <= MAX_HANDLES
+    const handle = `M${radius - band / 2} 0h${band + 6}`
     const pending = view.circle && view.coming ? changes(view.circle, view.coming) : []
     const moved = view.change?.circle ? changes(view.change.circle, circle) : []
     return (
@@ -38,15 +39,8 @@ export const Band = memo(
         <g className="ring-band" data-fine={circle.at.length > MAX_HANDLES || undefined}>
           {groups(slices(circle), ({ owner }) => owner).map(([owner, parts]) => {
             const id = view.servers[owner]?.id
-            return (
-              <path
-                key={owner}
-                d={outline(parts)}
-                fill={ownerColor(owner)}
-                data-owner={id}
-                data-faint={(lit && lit !== id) || undefined}
-              />
-            )
+            const data = { 'data-owner': id, 'data-faint': (lit && lit !== id) || undefined }
+            return <path key={owner} d={outline(parts)} fill={ownerColor(owner)} {...data} />
           })}
         </g>
         <g className="ring-coming">
@@ -62,12 +56,8 @@ export const Band = memo(
               transform={`rotate(${(angleOf(token) * 180) / Math.PI})`}
             >
               <title>{`A token of ${who(view.servers[circle.owner[i] ?? 0]?.id ?? '')}. Drag it along the ring.`}</title>
-              <path d={`M${radius - band / 2} 0h${band + 6}`} stroke="transparent" strokeWidth={12} />
-              <path
-                d={`M${radius - band / 2} 0h${band + 6}`}
-                stroke={ownerColor(circle.owner[i] ?? 0)}
-                strokeWidth={2.5}
-              />
+              <path d={handle} stroke="transparent" strokeWidth={12} />
+              <path d={handle} stroke={ownerColor(circle.owner[i] ?? 0)} strokeWidth={2.5} />
             </g>
           ))}
       </g>

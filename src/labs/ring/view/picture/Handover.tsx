@@ -1,7 +1,7 @@
 import { groups } from 'd3'
 import { Arrow, polar } from '../../../../ui/index.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
-import { ahead, angleOf, CIRCLE } from '../arcs.ts'
+import { angleOf, placesIn, turnBetween } from '../arcs.ts'
 import { isProduce, Produce } from '../circle/Produce.tsx'
 import { serverOf } from '../describe.ts'
 import { isWalkInside } from './Keys.tsx'
@@ -17,12 +17,7 @@ export function handoversOf(drawn: Drawn) {
   return ways.flatMap(([name, moved]) => {
     const [from, to] = [moved[0]?.from, moved[0]?.to].map((id) => drawn.layout.sectors.find((one) => one.id === id))
     if (!from || !to || serverOf(view, from.id)?.status === 'down') return []
-    return {
-      name,
-      keys: moved.map(({ key }) => key),
-      start: from.place,
-      turn: ahead(from.place, to.place + CIRCLE / 2) - CIRCLE / 2,
-    }
+    return { name, keys: moved.map(({ key }) => key), start: from.place, turn: turnBetween(from.place, to.place) }
   })
 }
 
@@ -36,7 +31,7 @@ function Way({ layout, keys, start, turn }: Drawn & ReturnType<typeof handoversO
   const at = (share: number, r: number) => polar(centre, angleOf(start + share * turn), r)
   const route = (share: number) =>
     at((1 - Math.cos(share * Math.PI)) / 2, inner + (outer - inner) * (2 * share - 1) ** 6)
-  const step = FRUIT / ((Math.abs(turn) / CIRCLE) * 2 * Math.PI * inner)
+  const step = placesIn(FRUIT, inner) / Math.abs(turn)
   const fruit = keys.every(isProduce) && keys.length * step < 0.8 ? keys : []
   return (
     <g className="ring-walk" aria-hidden="true">

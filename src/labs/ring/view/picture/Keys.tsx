@@ -1,9 +1,19 @@
-import { Arrow, Label, Marks, memoByValue, type Point, polar } from '../../../../ui/index.ts'
+import {
+  Arrow,
+  Cross,
+  Label,
+  Marks,
+  memoByValue,
+  pathThrough,
+  type Point,
+  polar,
+  Stroke,
+} from '../../../../ui/index.ts'
 import { useMemo } from 'react'
 import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
 import { isLost } from '../../view-model/standing.ts'
 import { hasNoRunningOwner } from '../../view-model/table/cells.ts'
-import { ahead, angleOf, CIRCLE, clearOf } from '../arcs.ts'
+import { ahead, angleOf, CIRCLE, clearOf, placesIn, turnBetween } from '../arcs.ts'
 import { Key } from '../circle/Key.tsx'
 import { ownerColor } from '../colours.ts'
 import { platesOf } from './key-plates.ts'
@@ -33,12 +43,7 @@ export function Keys({ layout, subject }: Drawn) {
         const isFaint = (isChanging && !isLit) || (isGone && !isLit)
         return (
           <g key={one.key}>
-            <path
-              d={`M${at.x} ${at.y}L${end.x} ${end.y}`}
-              strokeWidth={isLit ? 3 : 1.5}
-              opacity={isFaint ? 0.3 : 0.9}
-              style={{ stroke: color }}
-            />
+            <Stroke d={pathThrough([at, end])} width={isLit ? 3 : 1.5} opacity={isFaint ? 0.3 : 0.9} color={color} />
             {isLit && place !== undefined && litKeys.size <= MOST_GLOWING && (
               <circle cx={at.x} cy={at.y} r={plate * 0.56 + 7} opacity={0.25} style={{ fill: color }} />
             )}
@@ -49,9 +54,7 @@ export function Keys({ layout, subject }: Drawn) {
               {...{ at, name, color, isFaint, action }}
               size={place === undefined ? 9 : plate * (isLit ? 1.12 : 0.94)}
             />
-            {isLost(one, view) && place !== undefined && (
-              <path className="ring-lost" d={`M${at.x - 9} ${at.y - 9}l18 18m0 -18l-18 18`} />
-            )}
+            {isLost(one, view) && place !== undefined && <Cross {...at} r={9} />}
           </g>
         )
       })}
@@ -63,14 +66,10 @@ export function Keys({ layout, subject }: Drawn) {
 export function platePlace({ layout: { sectors, cracks, plate, keyOrbit }, subject }: Drawn, place: number): number {
   const passed = sectors.find(({ id, to }) => {
     const token = subject.tokens.get(id) ?? place
-    return (
-      cracks.includes(to) &&
-      token !== place &&
-      ahead(token, place) <= ahead(token, to) &&
-      ahead(token, to) < CIRCLE / 20
-    )
+    const wall = ahead(token, to)
+    return cracks.includes(to) && token !== place && ahead(token, place) <= wall && wall < CIRCLE / 20
   })
-  return clearOf(cracks, passed?.to ?? place, ((plate * 0.85) / (2 * Math.PI * keyOrbit)) * CIRCLE)
+  return clearOf(cracks, passed?.to ?? place, placesIn(plate * 0.85, keyOrbit))
 }
 
 /** While one key is the subject, the others are dots on the band. */
@@ -101,13 +100,12 @@ export function Walk({ layout, subject }: Drawn) {
   if (!isPlain) return <Clockwise {...{ layout, subject }} />
   const isInside = isWalkInside({ layout, subject })
   const r = isInside ? clearing - 14 : radius + band / 2 + 12
-  const margin = isInside ? 0 : ((robot * 0.62) / (2 * Math.PI * r)) * CIRCLE
   const seatOf = (id: string | undefined) => sectors.find((one) => one.id === id)?.place ?? 0
-  const shortest = (from: number, to: number) => ahead(from, to + CIRCLE / 2) - CIRCLE / 2
+  const towards = (id: string, out: number) => polar(centre, angleOf(seatOf(id)), out)
   // A robot may have stepped aside from its token, even past the key.
   const reach = ({ id, place }: (typeof subject.seats)[number]) =>
-    chosen.owners.includes(id) ? ahead(chosen.place, place) + shortest(place, seatOf(id)) : 0
-  const length = Math.max(...subject.seats.map(reach)) - (margin || (13 / (2 * Math.PI * r)) * CIRCLE)
+    chosen.owners.includes(id) ? ahead(chosen.place, place) + turnBetween(place, seatOf(id)) : 0
+  const length = Math.max(...subject.seats.map(reach)) - placesIn(isInside ? 13 : robot * 0.62, r)
   const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), r)
   return (
     <g className="ring-walk" aria-hidden="true">
@@ -115,12 +113,7 @@ export function Walk({ layout, subject }: Drawn) {
       <circle cx={route(0).x} cy={route(0).y} r={3.5} />
       {isInside &&
         [...new Set(chosen.owners)].map((id, i) => (
-          <Stop
-            key={id}
-            rank={i + 1}
-            at={polar(centre, angleOf(seatOf(id)), r)}
-            to={polar(centre, angleOf(seatOf(id)), radius - robot / 2)}
-          />
+          <Stop key={id} rank={i + 1} at={towards(id, r)} to={towards(id, radius - robot / 2)} />
         ))}
     </g>
   )

@@ -38,21 +38,15 @@ export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessI
   // Plates that spell out their keys reach into the clearing.
   const hasList = !hasArrow && tags.length > 0 && tags.length * pitch <= 2 * clearing - 28
   const big = isCount ? (isLarge ? 36 : 22) : isLarge ? 19 : 16
+  const small = isLarge ? 16 : 14
+  const endColor = isCount ? 'var(--notice)' : 'var(--ink)'
   const lines = [
     ...linesOf(title, width * 0.95, big, 700, 1, color),
-    ...linesOf(text, width, isLarge ? 16 : 14, 450, 1, isCount ? 'var(--ink)' : 'var(--dim)'),
-    ...(end && !hasList
-      ? linesOf(
-          end,
-          width * 0.9,
-          isLarge ? 16 : 14,
-          700,
-          clearing < 60 ? 1 : 2,
-          isCount ? 'var(--notice)' : 'var(--ink)',
-        )
-      : []),
+    ...linesOf(text, width, small, 450, 1, isCount ? 'var(--ink)' : 'var(--dim)'),
+    ...(end && !hasList ? linesOf(end, width * 0.9, small, 700, clearing < 60 ? 1 : 2, endColor) : []),
   ]
   const heightOf = (some: typeof lines) => some.reduce((sum, { size }) => sum + size + (isLarge ? 7 : 3), 0)
+  const left = centre.x - ((tags.length - 1) / 2) * pitch
   const top = centre.y - (heightOf(lines) + (hasList ? 28 : 0)) / 2
   return (
     <>
@@ -60,14 +54,7 @@ export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessI
         <Label key={line.text} {...line} x={centre.x} y={top + heightOf(lines.slice(0, i)) + heightOf([line]) / 2} />
       ))}
       {hasList &&
-        tags.map((tag, i) => (
-          <Tag
-            key={tag.text}
-            {...tag}
-            x={centre.x + (i - (tags.length - 1) / 2) * pitch}
-            y={top + heightOf(lines) + 17}
-          />
-        ))}
+        tags.map((tag, i) => <Tag key={tag.text} {...tag} x={left + i * pitch} y={top + heightOf(lines) + 17} />)}
     </>
   )
 }
@@ -113,31 +100,20 @@ function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: 
   const arcs = (type === 'leave' ? before : circle).owner.filter((owner) => owner === index).length
   const others = plural(partnersOf(index, before, circle).length, 'server')
   const [verb, way] = type === 'leave' ? ['gives up', 'to'] : ['takes', 'from']
-  return {
-    title: [`${who(server)} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
-    text: [`${way} ${others}`, ''],
-    color,
-  }
+  const count = plural(arcs, 'arc')
+  return { title: [`${who(server)} ${verb} ${count}`, count], text: [`${way} ${others}`, ''], color }
 }
 
 function aboutLoss(key: KeyView, { lost, by }: Dropped, view: RingLabView): Statement {
   const line = (version: Version, mark: string, fate: string) => {
     const writer = writerOf(key, version, view)
-    const write = `${version.value ?? 'deletion'}, ${stampText(version)}`
-    return [
-      `${writer ? `${who(writer)}’s ` : ''}${write}: ${fate}`,
-      `${mark} ${write}`,
-      `${mark} ${stampText(version)}`,
-    ]
+    const stamp = stampText(version)
+    const write = `${version.value ?? 'deletion'}, ${stamp}`
+    return [`${writer ? `${who(writer)}’s ` : ''}${write}: ${fate}`, `${mark} ${write}`, `${mark} ${stamp}`]
   }
-  return {
-    title:
-      lost.stamp === by.stamp
-        ? ['Equal timestamps', 'A tie']
-        : ['The later timestamp wins', 'Last write wins', 'Later wins'],
-    text: line(lost, '✕', 'lost'),
-    end: line(by, '✓', 'kept'),
-  }
+  const isTie = lost.stamp === by.stamp
+  const title = isTie ? ['Equal timestamps', 'A tie'] : ['The later timestamp wins', 'Last write wins', 'Later wins']
+  return { title, text: line(lost, '✕', 'lost'), end: line(by, '✓', 'kept') }
 }
 
 function aboutKey(chosen: KeyView, subject: Subject): Statement {

@@ -86,6 +86,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
   const words = isHeard && said && !isOutdated(client, said, props) ? withKey(said, client, view, siblings) : null
   const side = layout.sectors.find((one) => one.id === home)?.side ?? 0
   const isLeft = spot.x < layout.centre.x
+  const letter = { x: spot.x + (isLeft ? -1 : 1) * (spot.width / 2 + 14), y: spot.y + spot.height / 2 - 14 }
   const ask = (beside: ProcessId) =>
     dispatch(
       { type: 'move', process: id, beside },
@@ -102,14 +103,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
         mood={words?.mood ?? 'calm'}
         facing={isLeft ? 'right' : 'left'}
       />
-      {layout.lettered.has(id) && (
-        <SideSign
-          of={who(id)}
-          side={side}
-          x={spot.x + (isLeft ? -1 : 1) * (spot.width / 2 + 14)}
-          y={spot.y + spot.height / 2 - 14}
-        />
-      )}
+      {layout.lettered.has(id) && <SideSign of={who(id)} side={side} {...letter} />}
       {words && box && (
         <BoxedBubble
           box={box}

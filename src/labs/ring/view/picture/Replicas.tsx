@@ -1,41 +1,37 @@
-import { memo, use } from 'react'
+import { memo } from 'react'
 import type { WorldView } from '../../../../kit/index.ts'
 import {
-  AskWhy,
   clamp,
   Label,
   middleOf,
+  pathThrough,
   SideSign,
   sideSign,
   sideTint,
   StagePart,
   Tag,
   useShows,
+  useWhy,
 } from '../../../../ui/index.ts'
-import { cellOf } from '../../view-model/table/cells.ts'
 import { Produce } from '../circle/Produce.tsx'
 import { ownerColor } from '../colours.ts'
 import { NAMED, Robot } from '../stage/Robot.tsx'
-import { describeCell } from '../table/cell-words.ts'
 import { FRUIT, type Stack, useStacks } from './cards.ts'
 import type { RingLayout } from './layout.ts'
 import { numbersOf } from './numbers.ts'
 import { Route } from './Route.tsx'
-import type { Drawn } from './subject.ts'
+import { type Drawn, holderOf } from './subject.ts'
 
 /** The servers with their cards, and between them the numbers on the band or the way of a request. */
 export function Replicas({ world, ...drawn }: Drawn & { world: WorldView }) {
   const { layout, subject } = drawn
   const { robot, sectors, lettered } = layout
-  const { view, chosen, tokens, sides, flights, isOneKey } = subject
+  const { view, chosen, tokens, sides, isOneKey } = subject
   // With one copy, a request is about where its key belongs, which the numbers explain.
   const hasNumbers = useShows('numbers', sides.length < 2) && (!isOneKey || view.n === 1)
   const numbers = hasNumbers ? numbersOf(drawn) : []
-  const stacks = useStacks(
-    drawn,
-    hasNumbers,
-    numbers.map(({ box }) => box),
-  )
+  const taken = numbers.map(({ box }) => box)
+  const stacks = useStacks(drawn, hasNumbers, taken)
   return (
     <>
       <g aria-hidden="true">
@@ -48,21 +44,11 @@ export function Replicas({ world, ...drawn }: Drawn & { world: WorldView }) {
         <Stacks {...{ layout, stacks }} name={isOneKey ? chosen?.key : undefined} />
       </g>
       {view.servers.map((server, i) => {
-        const cell = chosen && cellOf(chosen, server.id, view, flights)
-        const holds = [
-          ...(sides.length > 1 ? [`on side ${sideSign(sides.findIndex((side) => side.includes(server.id)))}`] : []),
-          ...(cell && cell.kind !== 'empty' ? [`${chosen.key}: ${describeCell(cell)}`] : []),
-        ]
-        return (
-          <Robot
-            key={server.id}
-            {...{ view, server, holds }}
-            size={robot}
-            color={ownerColor(i)}
-            face={cell?.kind === 'old' && view.requests.length === 0 ? 'worried' : 'calm'}
-            token={tokens.get(server.id)}
-          />
-        )
+        const { face, holds: copy } = holderOf(subject, server.id)
+        const side = sideSign(sides.findIndex((ids) => ids.includes(server.id)))
+        const holds = sides.length > 1 ? [`on side ${side}`, ...copy] : copy
+        const token = tokens.get(server.id)
+        return <Robot key={server.id} {...{ view, server, holds, face, token }} size={robot} color={ownerColor(i)} />
       })}
       <g aria-hidden="true">
         {sectors.map(
@@ -87,15 +73,17 @@ interface StacksProps {
 }
 
 const Stacks = memo(function Stacks({ layout, stacks, name }: StacksProps) {
-  const ask = use(AskWhy)
+  const why = useWhy()
   return stacks.map(({ id, box, lines, size }) => {
     const spot = layout.spots.get(id) ?? layout.centre
     const pitch = box.height / lines.length
+    const nearest = {
+      x: clamp(spot.x, box.x + 8, box.x + box.width - 8),
+      y: clamp(spot.y, box.y + 8, box.y + box.height - 8),
+    }
     return (
       <g key={`${id} ${box.x} ${box.y}`} className="ring-cards" data-cards={id}>
-        <path
-          d={`M${spot.x} ${spot.y}L${clamp(spot.x, box.x + 8, box.x + box.width - 8)} ${clamp(spot.y, box.y + 8, box.y + box.height - 8)}`}
-        />
+        <path d={pathThrough([spot, nearest])} />
         {lines.map(({ kind, text, width, fruit, isDown }, i) => (
           <g
             key={`${kind} ${text}`}
@@ -103,13 +91,7 @@ const Stacks = memo(function Stacks({ layout, stacks, name }: StacksProps) {
             data-kind={kind}
             data-lit
             data-down={isDown || undefined}
-            {...(ask &&
-              name !== undefined &&
-              kind !== 'empty' && {
-                cursor: 'help',
-                pointerEvents: 'auto',
-                onClick: () => ask({ type: 'item', process: id, name }),
-              })}
+            {...why(name !== undefined && kind !== 'empty' && { type: 'item', process: id, name })}
             transform={`translate(${clamp(spot.x, box.x + width / 2, box.x + box.width - width / 2)} ${box.y + pitch * (i + 0.5)})`}
           >
             <rect x={-width / 2} y={1 - pitch / 2} width={width} height={pitch - 2} rx={pitch / 2 - 1} />

@@ -1,7 +1,8 @@
-import { type SyntheticEvent, useCallback, useRef, useState } from 'react'
+import { type SyntheticEvent, useRef, useState } from 'react'
 import type { Flying, ProcessId, WorldView } from '../../../../kit/index.ts'
 import {
   Cloud,
+  distance,
   Label,
   type LabProps,
   Outdoors,
@@ -10,6 +11,7 @@ import {
   Scene,
   StagePart,
   useInputs,
+  useLayout,
   usePointed,
   useShows,
 } from '../../../../ui/index.ts'
@@ -45,11 +47,14 @@ export function RingPicture(props: LabProps<RingLabView>) {
   const point = ({ target }: SyntheticEvent) =>
     root.current?.toggleAttribute('data-pointed', (target as Element).closest('.ring-disc, .scissors') !== null)
   const cast = useCast(subject, props.guide === undefined)
-  const [layout, toggleTable] = useLayout(cast)
+  const [wantsTable, setWantsTable] = useState(false)
+  const layout = useLayout(layOut, cast, wantsTable && cast.hasTable)
   const under = (laid: RingLayout, room: Room) => (
     <Ground layout={laid} world={props.world} {...{ room, subject, pointed }} />
   )
-  const over = (laid: RingLayout) => <Over layout={laid} {...{ subject, cast }} onFold={toggleTable} />
+  const over = (laid: RingLayout) => (
+    <Over layout={laid} {...{ subject, cast }} onFold={() => setWantsTable(!wantsTable)} />
+  )
   return (
     <div
       ref={root}
@@ -95,18 +100,15 @@ function Over({ layout, subject, cast, onFold }: Drawn & { cast: Cast; onFold():
   )
 }
 
-function Ground({
-  layout,
-  subject,
-  room,
-  world,
-  pointed,
-}: Drawn & { room: Room; world: WorldView; pointed: ProcessId | undefined }) {
+/** `pointed` is the server whose virtual nodes stand out. */
+type PartProps = Drawn & { pointed: ProcessId | undefined }
+
+function Ground({ layout, subject, room, world, pointed }: PartProps & { room: Room; world: WorldView }) {
   const { view, circle, chosen, isPlain } = subject
   const aloft = layout.people.slice(0, 2).filter(({ y }) => y < layout.centre.y)
   return (
     <>
-      <Outdoors width={room.width} height={room.height} horizon={layout.horizon} hills={70} ground="sand" />
+      <Outdoors {...room} horizon={layout.horizon} hills={70} ground="sand" />
       {layout.kind === 'roomy' && isPlain && aloft.length === 0 && <Cloud x={76} y={70} size={0.6} />}
       {aloft.map(({ x, y }) => (
         <Cloud key={x} x={x} y={y + (layout.kind === 'roomy' ? 90 : 76)} size={1.1} />
@@ -123,19 +125,9 @@ function Ground({
   )
 }
 
-/** The layout, and the switch between the ring and the whole table. */
-function useLayout(cast: Cast) {
-  const [wantsTable, setWantsTable] = useState(false)
-  const json = JSON.stringify(cast)
-  const isWhole = wantsTable && cast.hasTable
-  const layout = useCallback(
-    (room: Room, all: readonly Placed[]) => {
-      const laid = layoutOf(JSON.parse(json), room, all)
-      return isWhole ? withWholeTable(laid) : laid
-    },
-    [json, isWhole],
-  )
-  return [layout, () => setWantsTable(!wantsTable)] as const
+function layOut(room: Room, cast: Cast, hasWholeTable: boolean, processes: readonly Placed[]): RingLayout {
+  const layout = layoutOf(cast, room, processes)
+  return hasWholeTable ? withWholeTable(layout) : layout
 }
 
 function useCast({ seats, sides, cutLinks, isPlain, view, isStory }: Subject, isFree: boolean): Cast {
@@ -156,19 +148,13 @@ function useCast({ seats, sides, cutLinks, isPlain, view, isStory }: Subject, is
   }
 }
 
-function Parts({
-  layout,
-  subject,
-  pointed,
-  ...props
-}: Drawn & LabProps<RingLabView> & { pointed: ProcessId | undefined }) {
+function Parts({ layout, subject, pointed, ...props }: PartProps & LabProps<RingLabView>) {
   const { view, chosen, flights, isBusy, isOneKey, isStory } = subject
   const drawn = { layout, subject }
   const isServer = (id: ProcessId) => view.servers.some((one) => one.id === id)
-  const passesMiddle = ({ from, to }: Flying) => {
-    const { x, y } = layout.route?.(from, to)?.(0.5) ?? layout.centre
-    return Math.hypot(x - layout.centre.x, y - layout.centre.y) < layout.clearing
-  }
+  const passesMiddle = ({ from, to }: Flying) =>
+    distance(layout.route?.(from, to)?.(0.5) ?? layout.centre, layout.centre) < layout.clearing
+  const corner = { x: layout.corners.length > 0 ? 72 : 10, y: 14, width: layout.plaza.width * 0.3 }
   const isCrossed =
     !isBusy &&
     (props.playing || !isStory) &&
@@ -193,15 +179,7 @@ function Parts({
         <People {...props} layout={layout} of={chosen} />
       </StagePart>
       <StagePart name="settings" usually={isStory && view.n > 1}>
-        <Label
-          className="ring-settings"
-          text={settingsText(view)}
-          x={layout.corners.length > 0 ? 72 : 10}
-          y={14}
-          width={layout.plaza.width * 0.3}
-          anchor="start"
-          weight={700}
-        />
+        <Label className="ring-settings" text={settingsText(view)} {...corner} anchor="start" weight={700} />
       </StagePart>
     </>
   )

@@ -3,12 +3,14 @@ import {
   Arrow,
   type Box,
   boxAround,
+  Cross,
   distance,
   overlaps,
   pathOf,
   type Route as Way,
   routeIn,
   steps,
+  Stroke,
   Tag,
   tagWidth,
   useRemarks,
@@ -46,20 +48,9 @@ export function Route({ layout, subject, world, stacks }: Drawn & { world: World
   const at = said && !isTravelled(subject) && !hasMiddle(subject) && placeTag(said.text, said.way, layout, taken)
   return (
     <g className="ring-route" pointerEvents="none">
-      {lines.map(({ id, blocker, way, color, isFaint, isAnswer }) =>
-        blocker ? (
-          <Blocked key={id} {...{ way, color }} />
-        ) : (
-          <g key={id} opacity={isFaint ? 0.45 : 1}>
-            <Arrow
-              route={isAnswer ? (share) => way(1 - share) : way}
-              color={color}
-              width={isFaint ? 1.5 : 2.5}
-              dashed={isFaint}
-            />
-          </g>
-        ),
-      )}
+      {lines.map((line) => (
+        <Message key={line.id} {...line} />
+      ))}
       {at && <Tag {...at} text={said.text} color={said.color} hollow />}
     </g>
   )
@@ -92,12 +83,7 @@ function requestLines(subject: Subject, world: WorldView) {
   if (route === null) return []
   const color = route.isRead ? READ : WRITE
   return legsOnStage(route, world)
-    .map((leg) => ({
-      ...leg,
-      ...fateOf(leg, route, subject),
-      color,
-      isAnswer: route.isRead && leg.answer !== null,
-    }))
+    .map((leg) => ({ ...leg, ...fateOf(leg, route, subject), color, isAnswer: route.isRead && leg.answer !== null }))
     .filter(({ isLate, text }) => !(route.isRead && isLate && text === null))
 }
 
@@ -157,12 +143,18 @@ function placeTag(text: string, way: Way, layout: RingLayout, taken: readonly Bo
   )
 }
 
-function Blocked({ way, color }: { way: Way; color: string }) {
-  const { x, y } = way(1)
-  return (
-    <g className="ring-line" data-blocked>
-      <path d={pathOf(way)} strokeWidth={2.5} strokeDasharray="5 6" style={{ stroke: color }} />
-      <path d={`M${x - 6} ${y - 6}l12 12m0 -12l-12 12`} strokeWidth={3.5} style={{ stroke: 'var(--fault)' }} />
+type MessageProps = Pick<Leg, 'blocker'> & Record<'isFaint' | 'isAnswer', boolean> & { way: Way; color: string }
+
+function Message({ way, color, blocker, isFaint, isAnswer }: MessageProps) {
+  const route: Way = isAnswer ? (share) => way(1 - share) : way
+  return blocker ? (
+    <g data-blocked>
+      <Stroke d={pathOf(way)} width={2.5} dash="5 6" color={color} />
+      <Cross {...way(1)} width={3.5} />
+    </g>
+  ) : (
+    <g opacity={isFaint ? 0.45 : 1}>
+      <Arrow {...{ route, color }} width={isFaint ? 1.5 : 2.5} dashed={isFaint} />
     </g>
   )
 }

@@ -89,7 +89,7 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
   return useMemo(() => {
     const [servers, taken]: [typeof cards, Box[]] = JSON.parse(content)
     const placer = new Placer(layout, taken, isOneKey)
-    const place = (id: ProcessId, lines: Card[]) => stackOf({ id, cards: lines }, layout, placer, isOneKey)
+    const place = (id: ProcessId, lines: Card[]) => stackOf(id, lines, layout, placer, isOneKey)
     return servers.flatMap(({ id, cards: own }) => {
       const full = own.flatMap((card) => (card.below ? [card, card.below] : card))
       // Arrows end at a server's copy, so its hint stands apart.
@@ -118,23 +118,14 @@ export function takenInside(drawn: Drawn): Box[] {
   ]
 }
 
-function stackOf(
-  { id, cards }: { id: ProcessId; cards: Card[] },
-  layout: RingLayout,
-  placer: Placer,
-  isOneKey: boolean,
-) {
+function stackOf(id: ProcessId, cards: Card[], layout: RingLayout, placer: Placer, isOneKey: boolean) {
   const { kind, robot, zoom, spots, centre } = layout
   const small = kind === 'narrow' ? 13 : 14
   const place = (most: number, size: number, widest = most): Stack | null => {
     const isLarge = size > small
     const lines = cards.map((card) => {
-      const text = fitText(card.text, {
-        width: (card.isWide ? widest : most) - 10,
-        size,
-        least: size,
-        font: 640,
-      }).lines.join(' ')
+      const room = (card.isWide ? widest : most) - 10
+      const text = fitText(card.text, { width: room, size, least: size, font: 640 }).lines.join(' ')
       const fruit = most === WIDTHS.roomy ? card.fruit : undefined
       return { ...card, text, fruit, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) + (fruit ? FRUIT : 0) }
     })
@@ -189,15 +180,10 @@ export function cardsOf(
       : []
   // A narrow stage folds the bars away, so the servers carry their shares.
   const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
+  const ownHints = hints.filter((one) => one !== copies[0]?.below)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
-    ...ranked(
-      'subject',
-      copies,
-      state,
-      got,
-      hints.filter((one) => one !== copies[0]?.below),
-    ),
+    ...ranked('subject', copies, state, got, ownHints),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]

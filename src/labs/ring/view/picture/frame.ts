@@ -1,4 +1,4 @@
-import { type Box, clamp, type Room, type Spot } from '../../../../ui/index.ts'
+import { type Box, clamp, inset, type Room, type Spot } from '../../../../ui/index.ts'
 
 /** The parts that take room from the ring. */
 export interface Parts {
@@ -34,17 +34,12 @@ export interface Frame {
 const person = (x: number, feet: number, height: number): Spot => ({
   x,
   y: feet - height / 2,
-  width: height * 0.5,
+  width: height / 2,
   height,
 })
 
 function inCard(card: Box, padding: number, tools: number, areToolsFirst = false) {
-  const table = {
-    x: card.x + padding,
-    y: card.y + 6,
-    width: card.width - 2 * padding,
-    height: card.height - 12 - tools,
-  }
+  const table = { ...inset(card, padding, 6), height: card.height - 12 - tools }
   if (areToolsFirst) return { card, table: { ...table, y: table.y + tools }, tools: { ...table, height: tools } }
   return { card, table, tools: { ...table, y: table.y + table.height + 2, height: tools } }
 }
@@ -64,12 +59,9 @@ export function frameOf(room: Room, parts: Parts): Frame {
   return {
     kind: isRoomy ? 'roomy' : 'tight',
     plaza: { x: 0, y: 0, width: right, height },
-    ...inCard(
-      card,
-      isRoomy ? 14 : 9,
-      isRoomy ? parts.toolRows * 42 : Math.min(1, parts.toolRows) * 38,
-      isRoomy && parts.areToolsFirst,
-    ),
+    ...(isRoomy
+      ? inCard(card, 14, parts.toolRows * 42, parts.areToolsFirst)
+      : inCard(card, 9, Math.min(1, parts.toolRows) * 38)),
     corners: [],
     horizon: height - 72,
     people: [52, right - 52, isRoomy && parts.isPlain ? 140 : 52].map((x) => person(x, feet, size)),
@@ -87,11 +79,7 @@ export function frameOf(room: Room, parts: Parts): Frame {
 const STREET = 62
 
 /** The clients stand below the ring, with their bubbles between them. */
-function withStreet(
-  width: number,
-  ground: number,
-  hasClients: boolean,
-): Pick<Frame, 'plaza' | 'horizon' | 'people' | 'speech'> {
+function withStreet(width: number, ground: number, hasClients: boolean): Partial<Frame> {
   const speech = { x: 86, width: width - 172, height: 27 }
   return {
     plaza: { x: 0, y: 0, width, height: ground - (hasClients ? STREET : 0) },
@@ -105,7 +93,7 @@ function withStreet(
 }
 
 /** The buttons in a narrow stage's upper corners, which unfold the table and the settings. */
-const CORNER = { y: 3, width: 62, height: 44 }
+const CORNER = { x: 3, y: 3, width: 62, height: 44 }
 
 /** A narrow frame whose card takes the ring's room, below those buttons. */
 export function unfolded({ card }: Frame) {
@@ -130,9 +118,6 @@ function narrowFrame({ width, height }: Room, { hasClients, hasTable, toolRows }
       { ...speech, x: 81 },
       { ...speech, x: width / 2 + 3 },
     ],
-    corners: [...(hasTable ? [3] : []), ...(toolRows > 0 ? [width - CORNER.width - 3] : [])].map((x) => ({
-      ...CORNER,
-      x,
-    })),
+    corners: [...(hasTable ? [CORNER] : []), ...(toolRows > 0 ? [{ ...CORNER, x: width - CORNER.width - 3 }] : [])],
   }
 }

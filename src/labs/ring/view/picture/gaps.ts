@@ -91,13 +91,11 @@ export function scissorsOf(sectors: readonly Sector[], at: (place: number) => Po
 }
 
 /** The room between a *Heal* button and the nearest box, as far as more would help. */
-const roomAt = ({ x, y }: Point, boxes: readonly Box[]): number =>
-  Math.min(
-    8,
-    ...boxes.map((box) =>
-      Math.max(box.x - x - 27, x - 27 - box.x - box.width, box.y - y - 14, y - 14 - box.y - box.height),
-    ),
-  )
+function roomAt({ x, y }: Point, boxes: readonly Box[]): number {
+  const gapTo = (box: Box) =>
+    Math.max(box.x - x - 27, x - 27 - box.x - box.width, box.y - y - 14, y - 14 - box.y - box.height)
+  return Math.min(8, ...boxes.map(gapTo))
+}
 
 /** Just enough *Heal* buttons to join all sides, on the borders that have the most room. */
 export function healsOf(

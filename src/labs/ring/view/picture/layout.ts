@@ -19,7 +19,7 @@ import {
   straight,
   roomForNames,
 } from '../../../../ui/index.ts'
-import { angleOf, CIRCLE } from '../arcs.ts'
+import { angleOf, placesIn } from '../arcs.ts'
 import { type Frame, frameOf, unfolded } from './frame.ts'
 import { bordersOf, hasWalls, healsOf, scissorsOf, type Sector, sectorsOf, sideAt } from './gaps.ts'
 import { seated, type Seating } from './seats.ts'
@@ -73,7 +73,7 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
   const takenIn = ({ speech, corners }: Frame) => [...(hasClients ? speech : []), ...corners]
   const cornerOf = (seat: Point, way: number) => outerCorner(seat, way, sizes, [...takenIn(usual), ...beyond])
   const signAt = (place: number) => add(seatAt(place), cornerOf(seatAt(place), -1), 1)
-  const walls = { margin: ((robot * 0.6 + 8) / (2 * Math.PI * radius)) * CIRCLE, isTight: isPlain && cast.hasFewCopies }
+  const walls = { margin: placesIn(robot * 0.6 + 8, radius), isTight: isPlain && cast.hasFewCopies }
   const clients = processes.filter(({ beside }) => hasClients && beside !== null)
   const { sectors, ...stands } = standOnOwnSides(
     usual,

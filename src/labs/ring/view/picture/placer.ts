@@ -34,20 +34,10 @@ export class Placer {
 
   /** An open ring has no keys or words inside, so labels go there. */
   constructor(layout: RingLayout, taken: readonly Box[], isOpen: boolean) {
-    const {
-      centre,
-      radius,
-      band,
-      spots,
-      sectors,
-      plaza: { width, height },
-      speech,
-      hasClients,
-      cutLines = [],
-    } = layout
+    const { centre, radius, band, spots, sectors, plaza, speech, hasClients, cutLines = [] } = layout
     this.#layout = layout
     this.#isOpen = isOpen
-    this.#room = { x: 2, y: 2, width: width - 4, height: height - 4 }
+    this.#room = inset(plaza, 2)
     this.#band = [
       ...steps(0, 6.28, 0.1).map((angle) => polar(centre, angle, radius)),
       ...cutLines.flatMap(([from, to]) => steps(0, 1, 0.04).map((share) => between(from, to, share))),

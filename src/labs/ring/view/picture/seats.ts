@@ -10,7 +10,7 @@ import {
   steps,
 } from '../../../../ui/index.ts'
 import type { ProcessId } from '../../../../kit/index.ts'
-import { angleOf, CIRCLE } from '../arcs.ts'
+import { angleOf, CIRCLE, placesIn } from '../arcs.ts'
 import { spread } from '../circle/layout.ts'
 import type { Frame, Parts } from './frame.ts'
 
@@ -39,13 +39,8 @@ function sizesOf({ plaza, speech: [bubble], kind }: Frame, { seats, hasClients, 
   const zoom = isCloseUp && kind !== 'tight' ? CLOSE_UP : 1
   const robot = zoom * clamp(Math.min(Math.max(side * 0.125, 40), (side * 1.6) / seats.length), 8, 76)
   const radius = side / 2 - Math.max(robot * 0.62, 22) - 4
-  return {
-    centre: { x: middle.x, y: middle.y + robot * 0.08 },
-    zoom,
-    robot,
-    radius,
-    band: clamp(radius * 0.075, 10, 18),
-  }
+  const centre = { x: middle.x, y: middle.y + robot * 0.08 }
+  return { centre, zoom, robot, radius, band: clamp(radius * 0.075, 10, 18) }
 }
 
 /** Servers stand on the ring, or with virtual nodes in the free room around it. The ring shrinks only if that is too little. */
@@ -53,12 +48,9 @@ export function seated(frame: Frame, cast: Seating) {
   const sizes = sizesOf(frame, cast)
   const { centre, robot, radius, band } = sizes
   if (cast.isPlain || cast.isInside) {
-    const apart = Math.min((robot * 1.1 + 22) / (2 * Math.PI * radius), 1 / cast.seats.length) * CIRCLE
-    return {
-      ...sizes,
-      seats: spread(cast.seats, apart),
-      seatAt: (place: number) => polar(centre, angleOf(place), radius),
-    }
+    const apart = Math.min(placesIn(robot * 1.1 + 22, radius), CIRCLE / cast.seats.length)
+    const seatAt = (place: number) => polar(centre, angleOf(place), radius)
+    return { ...sizes, seats: spread(cast.seats, apart), seatAt }
   }
   const clients = [
     ...frame.speech,

@@ -1,6 +1,6 @@
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { type Flying, type ProcessId, sidesOf } from '../../../../kit/index.ts'
-import { type LabProps, useInputs, useMarkedFaults, useShows } from '../../../../ui/index.ts'
+import { type Face, type LabProps, useInputs, useMarkedFaults, useShows } from '../../../../ui/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { keyPlace } from '../../protocol/placement.ts'
 import type { Dropped } from '../../protocol/state.ts'
@@ -11,6 +11,7 @@ import { type Move, dragMoves, type TokenDrag, withToken } from '../../view-mode
 import { MOST_NUMBERED } from '../../view-model/shares.ts'
 import { cutsWithin } from '../../view-model/sides.ts'
 import { type Balance, balancesOf, type Rings } from '../../view-model/table/balance.ts'
+import { cellOf } from '../../view-model/table/cells.ts'
 import { counterOf } from '../../view-model/table/counter.ts'
 import { keysByHash } from '../../view-model/table/excerpt.ts'
 import { type Quorum, quorumsOf } from '../../view-model/table/quorums.ts'
@@ -18,6 +19,7 @@ import { isRestoring } from '../../view-model/table/transfers.ts'
 import type { CircleView, KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { CIRCLE, positionText } from '../arcs.ts'
 import { useFollowed, useHovered } from '../selection.ts'
+import { describeCell } from '../table/cell-words.ts'
 import type { Cast, RingLayout } from './layout.ts'
 
 /** What the ring and the table both show. */
@@ -84,11 +86,8 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
   const balances = useBalances(props, [former, circle], keys.length > 0)
   const seating = seatsOf(view, circle)
   const told = isStory || isBusy(world) ? null : chosen
-  const { isOneKey, route } = requestOf(
-    view,
-    isDismissed || balances ? null : told,
-    sides.length > 1 && !seating.isPlain,
-  )
+  const isScattered = sides.length > 1 && !seating.isPlain
+  const { isOneKey, route } = requestOf(view, isDismissed || balances ? null : told, isScattered)
   const loss = told && lossOf(told, view)
   return {
     ...seating,
@@ -141,14 +140,9 @@ function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings
   const hasBoard = useShows('board')
   const about = isOpen && hasBoard ? JSON.stringify([config, noted, rings.map(({ digest }) => digest)]) : null
   // Counting takes milliseconds, and the view is new in every frame.
-  const [last, setLast] = useState<{ about: string | null; balances: Balance[] | null }>({
-    about: null,
-    balances: null,
-  })
-  if (last.about === about) return last.balances
-  const balances = about === null ? null : balancesOf(rings, view, config, guide === 'beats' ? undefined : noted)
-  setLast({ about, balances })
-  return balances
+  const count = () => balancesOf(rings, view, config, guide === 'beats' ? undefined : noted)
+  // oxlint-disable-next-line react/exhaustive-deps -- `about` stands for all that the counts depend on
+  return useMemo(() => (about === null ? null : count()), [about])
 }
 
 /** The key that the user has typed, clicked or asked for, whichever came last. */
@@ -193,13 +187,8 @@ function useIsChangeNews({ view, world, guide }: LabProps<RingLabView>, picked: 
 /** Where a key would go that no server has heard of. Racks and a mistake change the walk, so they get no preview. */
 function unwrittenKey(view: RingLabView, config: RingConfig, key: string | null): KeyView | null {
   const { circle, servers, keys, unstored, keyCount, n } = view
-  if (
-    key === null ||
-    circle === null ||
-    keyCount > keys.length ||
-    [...keys, ...unstored, ...view.lost].some((one) => one.key === key)
-  )
-    return null
+  const isKnown = keyCount > keys.length || [...keys, ...unstored, ...view.lost].some((one) => one.key === key)
+  if (key === null || circle === null || isKnown) return null
   if (config.mistakes.tokensNotServers || servers.some(({ rack }) => rack !== null)) return null
   const place = keyPlace(config, key)
   const first = tokenAt(circle, place)
@@ -225,6 +214,14 @@ export function positionIn({ view, circle }: Subject, place: number): string {
   if (circle.at.length > MOST_NUMBERED) return positionText(place, view.size, [])
   const keys = circle.at.includes(place) ? view.keys.map((key) => key.place) : []
   return positionText(place, view.size, [...circle.at, ...keys])
+}
+
+/** A server's copy of the chosen key, in words too. It looks worried about an old one that no request is replacing. */
+export function holderOf({ chosen, view, flights }: Subject, id: ProcessId) {
+  const cell = chosen && cellOf(chosen, id, view, flights)
+  const face: Face = cell?.kind === 'old' && view.requests.length === 0 ? 'worried' : 'calm'
+  if (!cell || cell.kind === 'empty') return { face, cell: null, holds: [] }
+  return { face, cell, holds: [`${chosen.key}: ${describeCell(cell)}`] }
 }
 
 /** Whether the middle of the ring is free for words. */

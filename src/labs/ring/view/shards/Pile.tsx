@@ -1,4 +1,4 @@
-import { type Box, memoByValue, steps } from '../../../../ui/index.ts'
+import { type Box, Cross, memoByValue, middleOf, steps } from '../../../../ui/index.ts'
 
 /** All piles have the same grid, so that their heights compare. `box` is the place of the first block. */
 export interface Grid {
@@ -23,11 +23,7 @@ export const Pile = memoByValue(function Pile({ box, across, served, writes, fai
     return (
       <g key={i} style={{ stroke: 'var(--fault)', fill: 'var(--panel)' }}>
         <rect {...block} />
-        <path
-          d={`M${x + width / 2 - arm} ${y + height / 2 - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
-          strokeWidth={arm / 2}
-          strokeLinecap="round"
-        />
+        <Cross {...middleOf(block)} r={arm} width={arm / 2} />
       </g>
     )
   })

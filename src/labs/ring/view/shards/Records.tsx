@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { type Box, Label } from '../../../../ui/index.ts'
+import { type Box, inset, Label } from '../../../../ui/index.ts'
 import { copyOf, valuesText } from '../../view-model/standing.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { Line } from '../copies/Line.tsx'
@@ -21,13 +21,7 @@ export function Records({ view, id, box }: { view: RingLabView; id: ProcessId; b
         {box.width > 130 ? (
           <Line box={{ ...card, y: 4, height: height - 12 }} name={key.key} value={value} />
         ) : (
-          <Label
-            text={[`${key.key}: ${value}`, value]}
-            y={card.height / 2}
-            width={box.width - 4}
-            size={14}
-            least={13}
-          />
+          <Label text={[`${key.key}: ${value}`, value]} box={inset(card, 2)} size={14} />
         )}
       </g>
     )

@@ -1,10 +1,9 @@
-import { type RefObject, useCallback, useRef } from 'react'
+import { type RefObject, useRef } from 'react'
 import { chosenClient, who } from '../../../../kit/index.ts'
 import {
   type Box,
   Indoors,
   type LabProps,
-  type Placed,
   type Room,
   Scene,
   setInputs,
@@ -12,6 +11,7 @@ import {
   useDrag,
   useInputs,
   useIsFreePlay,
+  useLayout,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
@@ -60,11 +60,7 @@ export function Shards(props: LabProps<RingLabView>) {
   const client = (props.guide === undefined ? chosen : isQuiet ? view.clients[0] : speaker)?.id
   const hasOthers = useIsFreePlay()
   const isCut = world.cuts.length > 0
-  const layout = useCallback(
-    (room: Room, all: readonly Placed[]) =>
-      layoutOf(room, all, { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }, client),
-    [hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut, client],
-  )
+  const layout = useLayout(layoutOf, { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }, client)
   const { first, boundaries, ranges, recent, move } = useRanges(root, props, isForecast)
   const Client = props.guide === undefined ? ChosenSpeaker : Speaker
   const lost = unreachableShards(view, world)
@@ -114,30 +110,23 @@ function under({ cells }: ShardsLayout, { width, height }: Room) {
   return <Indoors {...{ width, height }} floor={cell ? cell.y + cell.height - 6 : height} panels={0} wall="wall-cool" />
 }
 
-function Shelves(props: {
+interface ShelvesProps {
   boxes: readonly Box[]
   view: RingLabView
   first: number
   ranges: readonly number[] | null
   owned: readonly string[][]
   lost: readonly string[]
-}) {
-  const { boxes, view, first, ranges, owned, lost } = props
+}
+
+function Shelves({ boxes, view, first, ranges, owned, lost }: ShelvesProps) {
   return view.servers.map(({ id, keys, status }, i) => {
     const [box, names = []] = [boxes[i], owned[i]]
     const rule = ranges ? rangeText(ranges, i, first) : view.layout === 'ring' ? 'By hash' : 'A–Z'
     const count = view.keys.length < view.keyCount ? keys : names.length
-    return (
-      box && (
-        <Shelf
-          key={id}
-          {...{ box, names, count, rule }}
-          color={shardColor(i)}
-          isUnavailable={lost.includes(id) || status === 'down'}
-          cutFrom={status === 'up' ? who(view.clients[0]?.id ?? '') : null}
-        />
-      )
-    )
+    const isUnavailable = lost.includes(id) || status === 'down'
+    const cutFrom = status === 'up' ? who(view.clients[0]?.id ?? '') : null
+    return box && <Shelf key={id} {...{ box, names, count, rule, isUnavailable, cutFrom }} color={shardColor(i)} />
   })
 }
 

@@ -1,5 +1,5 @@
 import { plural } from '../../../../kit/index.ts'
-import { type Box, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { type Box, flow, Label, memoByValue, middleOf, Plate, textWidth } from '../../../../ui/index.ts'
 import { SHELF } from './layout.ts'
 
 interface ShelfProps {
@@ -29,13 +29,7 @@ export const Shelf = memoByValue(function Shelf(props: ShelfProps) {
     : [`${rule}: ${keys}`, keys, `${count}`]
   return (
     <g transform={`translate(${x} ${y})`}>
-      <rect
-        {...{ width, height }}
-        rx={9}
-        strokeWidth={2}
-        strokeDasharray={isUnavailable ? '6 5' : undefined}
-        style={{ fill: 'var(--panel)', stroke: color }}
-      />
+      <Plate box={{ x: 0, y: 0, width, height }} rx={9} stroke={color} dashed={isUnavailable} />
       {width > 36 && (
         <Label text={title} x={width / 2} y={14} width={width - 12} size={16} weight={700} color={color} />
       )}
@@ -43,7 +37,7 @@ export const Shelf = memoByValue(function Shelf(props: ShelfProps) {
         chipsIn(box, names, count).map(({ text, ...chip }) => (
           <g key={text}>
             <rect {...chip} rx={6} opacity={0.15} style={{ fill: color }} />
-            <Label text={text} x={chip.x + chip.width / 2} y={chip.y + chip.height / 2} size={14} weight={560} />
+            <Label text={text} {...middleOf(chip)} size={14} weight={560} />
           </g>
         ))}
     </g>
@@ -53,21 +47,17 @@ export const Shelf = memoByValue(function Shelf(props: ShelfProps) {
 /** As many names as fit, and then the number of the others. */
 function chipsIn(box: Box, names: readonly string[], count: number) {
   const fits = ({ x, y, width, height }: Box) => y + height < box.height && x + width < box.width
-  let shown = flow(names, box.width)
+  let shown = chipsOf(names, box.width)
     .filter(fits)
     .map(({ text }) => text)
-  const chips = () => flow(shown.length < count ? [...shown, `+${count - shown.length}`] : shown, box.width)
+  const chips = () => chipsOf(shown.length < count ? [...shown, `+${count - shown.length}`] : shown, box.width)
   while (shown.length > 0 && !chips().every(fits)) shown = shown.slice(0, -1)
   return chips()
 }
 
-function flow(texts: readonly string[], room: number) {
-  let x = MARGIN
-  let y = SHELF.title
-  return texts.map((text) => {
-    const width = textWidth(text, 14, 560) + (room > 320 ? 9 : 5)
-    if (x > MARGIN && x + width > room - MARGIN) [x, y] = [MARGIN, y + SHELF.row]
-    x += width + GAP
-    return { text, x: x - width - GAP, y, width, height: SHELF.row - GAP }
+function chipsOf(texts: readonly string[], room: number) {
+  const widthOf = (text: string) => textWidth(text, 14, 560) + (room > 320 ? 9 : 5)
+  return flow(texts, widthOf, room - 2 * MARGIN, GAP).map(({ entry: text, x, line }) => {
+    return { text, x: MARGIN + x, y: SHELF.title + line * SHELF.row, width: widthOf(text), height: SHELF.row - GAP }
   })
 }

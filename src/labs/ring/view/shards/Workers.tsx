@@ -1,5 +1,5 @@
 import { plural } from '../../../../kit/index.ts'
-import { type Box, Label, middleOf, StagePart, useShows, Tag } from '../../../../ui/index.ts'
+import { type Box, Label, middleOf, StagePart, Stroke, useShows, Tag } from '../../../../ui/index.ts'
 import { busiestOf, evenShare, failuresText } from '../../view-model/shards/load.ts'
 import type { EndedRequest, RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { shardColor } from '../colours.ts'
@@ -46,6 +46,8 @@ export function Workers({ layout, view, recent, owned, isWhole }: WorkersProps) 
         const grid = gridIn(pile, capacity)
         const isOver = !hasRecords && (hasLimit ? total > LIMIT : isWhole && busiest.isHot && busiest.server === server)
         const note = noteOf(view, server) ?? (isOver ? (hasLimit ? 'overloaded' : 'hot') : null)
+        const across = { x: cell.x + 4, width: cell.width - 8 }
+        const color = server.status === 'down' ? 'var(--dim)' : shardColor(i)
         const count = owned[i]?.length ?? 0
         const holds = count > server.keys ? [`is responsible for ${plural(count, 'key')}`] : []
         return (
@@ -55,20 +57,9 @@ export function Workers({ layout, view, recent, owned, isWhole }: WorkersProps) 
                 <Tag text={note} y={-robot * 0.75 - 16} color={view.search ? READ : 'var(--notice)'} />
               )}
             </Robot>
-            {hasRecords && (
-              <Records
-                view={view}
-                id={server.id}
-                box={isBeside ? pile : { ...pile, x: cell.x + 4, width: cell.width - 8 }}
-              />
-            )}
+            {hasRecords && <Records view={view} id={server.id} box={isBeside ? pile : { ...pile, ...across }} />}
             <StagePart name="piles" usually={!hasRecords}>
-              <Pile
-                {...grid}
-                {...{ writes, failed }}
-                served={total}
-                color={server.status === 'down' ? 'var(--dim)' : shardColor(i)}
-              />
+              <Pile {...grid} {...{ writes, failed, color }} served={total} />
               <Level
                 {...{ grid, failed, line, isOver }}
                 total={total + failed}
@@ -127,13 +118,7 @@ function Level(props: {
   return (
     <g transform={`translate(${box.x + half} 0)`}>
       {line !== null && (
-        <path
-          className="ring-line"
-          d={`M${-half - 8} ${level}H${-gap}M${half + 8} ${level}H${gap}`}
-          strokeWidth={2}
-          strokeDasharray="6 6"
-          style={{ stroke: 'var(--ink)' }}
-        />
+        <Stroke d={`M${-half - 8} ${level}H${-gap}M${half + 8} ${level}H${gap}`} dash="6 6" color="var(--ink)" />
       )}
       {width > 30 && (total > 0 || note !== null) && (
         <Label
@@ -158,6 +143,7 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'view' | 'recent'> & { line
   const failed = failures.length
   const which = view.layout === 'replicas' ? failuresText(failures) : failed
   const count = plural(recent.length, 'request')
+  const name = hasLimit ? 'limit' : 'even share'
   const fate = failed > 0 ? `: ${which} failed` : ''
   const style = { y: layout.legendY, width: width / 2, size: width > 400 ? 17 : 13, weight: 640 }
   return (
@@ -180,12 +166,7 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'view' | 'recent'> & { line
       )}
       {line !== null && (
         <g data-stage-part={hasLimit ? 'limit' : undefined}>
-          <Label
-            {...style}
-            text={`- - - ${hasLimit ? 'limit' : 'even share'}: ${Math.round(line)}`}
-            x={left + width}
-            anchor="end"
-          />
+          <Label {...style} text={`- - - ${name}: ${Math.round(line)}`} x={left + width} anchor="end" />
         </g>
       )}
     </>

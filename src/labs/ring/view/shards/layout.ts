@@ -1,5 +1,15 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { arcOver, type Box, clamp, type Placed, type Layout, type Room, row, type Spot } from '../../../../ui/index.ts'
+import {
+  arcOver,
+  type Box,
+  clamp,
+  gapsInRow,
+  type Placed,
+  type Layout,
+  type Room,
+  row,
+  type Spot,
+} from '../../../../ui/index.ts'
 import type { Stand } from '../stage/Client.tsx'
 
 export interface ShardsLayout extends Layout {
@@ -58,12 +68,8 @@ function othersIn(cells: ShardsLayout['cells'], clients: readonly Placed[]): [Pr
 
 const spotOf = ({ x, y, size }: Stand): Spot => ({ x, y: y - size / 2, r: size / 3 })
 
-const gapsOf = (ids: readonly ProcessId[], cells: ShardsLayout['cells'], y: number) =>
-  (ids.length > 9 ? [] : ids.slice(1)).map((id, i) => ({
-    at: { x: cells.get(id)?.x ?? 0, y },
-    left: ids.slice(0, i + 1),
-    right: ids.slice(i + 1),
-  }))
+const gapsOf = (ids: readonly ProcessId[], cells: readonly Box[], y: number) =>
+  ids.length > 9 ? [] : gapsInRow(ids, (i) => ({ x: cells[i]?.x ?? 0, y }))
 
 function arcBetween(a: Spot | undefined, b: Spot | undefined, lift: number, rise: number) {
   if (a === undefined || b === undefined) return null
@@ -82,9 +88,9 @@ type Shown = Record<'hasRanges' | 'hasShelf' | 'hasClients' | 'hasOthers' | 'isS
 
 export function layoutOf(
   { width, height, narrow }: Room,
-  processes: readonly Placed[],
   { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }: Shown,
   client: ProcessId | undefined,
+  processes: readonly Placed[],
 ): ShardsLayout {
   const { counts, left, right, top, legendY, rise } = narrow ? NARROW : wide(width, hasClients)
   const alphabet = { x: left + 4, y: height - ALPHABET - 8, width: width - left - right - 8, height: ALPHABET }
@@ -95,11 +101,8 @@ export function layoutOf(
     .filter(({ beside }) => beside === null)
     .slice(0, isSingle ? 1 : undefined)
     .map(({ id }) => id)
-  const boxes = row(
-    { x: left, y: top, width: width - left - right, height: ground - top },
-    ids.length,
-    isSingle ? 640 : 440,
-  )
+  const street = { x: left, y: top, width: width - left - right, height: ground - top }
+  const boxes = row(street, ids.length, isSingle ? 640 : 440)
   const pitch = boxes[0]?.width ?? 0
   const isBeside = pitch >= 230
   const robot = Math.min(isBeside ? 88 : 60, pitch * (isBeside ? 0.36 : 0.8), (ground - top) * (isBeside ? 0.5 : 0.3))
@@ -119,7 +122,7 @@ export function layoutOf(
     route: (from, to) => arcBetween(endOf(from), endOf(to), robot / 2, Math.min(rise, ground - top - robot)),
     area: { x: 0, y: 0, width, height: hasShelf ? shelfY + deep : height },
     cutsAcross: true,
-    gaps: gapsOf(ids, cells, ground - Math.min(isBeside ? robot * 1.25 + 54 : robot + 24, ground - top - 16)),
+    gaps: gapsOf(ids, boxes, ground - Math.min(isBeside ? robot * 1.25 + 54 : robot + 24, ground - top - 16)),
     // Messages that cannot rise cross the piles and their numbers.
     ...(rise < robot && { mostPills: 0 }),
     cells,

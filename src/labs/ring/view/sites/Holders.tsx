@@ -1,27 +1,26 @@
 import { fitLine, Label, type SiteLayout, tagWidth } from '../../../../ui/index.ts'
-import { type Cell, cellOf } from '../../view-model/table/cells.ts'
+import type { Cell } from '../../view-model/table/cells.ts'
 import { ownerColor } from '../colours.ts'
-import type { Subject } from '../picture/subject.ts'
+import { holderOf, type Subject } from '../picture/subject.ts'
 import { NAMED, Robot } from '../stage/Robot.tsx'
-import { cellWordings, describeCell, KINDS } from '../table/cell-words.ts'
+import { cellWordings, KINDS } from '../table/cell-words.ts'
 
 type Detail = SiteLayout['detail']
 
 /** The servers, each with its copy of the key on stage. */
-export function Holders({ subject: { view, chosen, flights }, detail }: { subject: Subject; detail: Detail }) {
+export function Holders({ subject, detail }: { subject: Subject; detail: Detail }) {
+  const { view, chosen } = subject
   return view.servers.map((server, i) => {
-    const cell = chosen && cellOf(chosen, server.id, view, flights)
-    const copy = cell && cell.kind !== 'empty' ? { cell, name: chosen.key } : null
+    const { cell, ...holder } = holderOf(subject, server.id)
     return (
       <Robot
         key={server.id}
         {...{ view, server }}
-        holds={copy ? [`${copy.name}: ${describeCell(copy.cell)}`] : []}
+        {...holder}
         size={Math.max(NAMED, detail.size)}
         color={ownerColor(i)}
-        face={cell?.kind === 'old' && view.requests.length === 0 ? 'worried' : 'calm'}
       >
-        {copy && <Copy {...copy} detail={detail} />}
+        {chosen && cell && <Copy cell={cell} name={chosen.key} detail={detail} />}
       </Robot>
     )
   })

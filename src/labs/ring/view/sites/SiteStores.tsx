@@ -1,5 +1,5 @@
 import { siteOf, type WorldView } from '../../../../kit/index.ts'
-import { type Box, Label } from '../../../../ui/index.ts'
+import { type Box, Plate } from '../../../../ui/index.ts'
 import { storingServers } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
 import { columnsOf } from '../table/grid.ts'
@@ -18,20 +18,12 @@ export function SiteStores({ card, subject, world }: { card: Box; subject: Subje
       {world.sites?.map(({ name }, site) => {
         const x = start + sites.indexOf(site) * pitch
         const width = sites.filter((one) => one === site).length * pitch
+        const head = { x: x + 1, y: card.y + 6, width: width - 2, height: 21 }
+        if (width === 0) return null
         return (
-          width > 0 && (
-            <g key={name} aria-hidden="true" data-columns={name}>
-              <rect
-                x={x + 1}
-                y={card.y + 6}
-                width={width - 2}
-                height={21}
-                rx={7}
-                style={{ fill: 'var(--site-grass)' }}
-              />
-              <Label text={name} x={x + width / 2} y={card.y + 16} width={width - 4} size={14} weight={700} />
-            </g>
-          )
+          <g key={name} aria-hidden="true" data-columns={name}>
+            <Plate box={head} rx={7} fill="var(--site-grass)" text={name} size={14} weight={700} />
+          </g>
         )
       })}
       <StoreTable {...{ box, subject }} />

@@ -1,5 +1,5 @@
-import { cableLinks, crashSite, isSiteDown, restartSite, siteOf, type WorldView } from '../../../../kit/index.ts'
-import { type LabProps, SiteClient, type SiteLayout, SiteMap, StageControls, useShows } from '../../../../ui/index.ts'
+import { cableLinks, crashSite, restartSite, siteOf, type WorldView } from '../../../../kit/index.ts'
+import { type LabProps, SiteClients, type SiteLayout, SiteMap, StageControls, useShows } from '../../../../ui/index.ts'
 import type { ClientView, RingLabView } from '../../view-model/view-types.ts'
 import { type Subject, useSubject } from '../picture/subject.ts'
 import { useWords } from '../stage/client-words.ts'
@@ -91,24 +91,13 @@ function levelShortfallOf({ view, chosen }: Subject, world: WorldView): string[]
   return null
 }
 
-/** The clients of a site share one bubble. Distance is the subject, so an answer has its time in a story too. */
+/** Distance is the subject, so an answer has its time in a story too. */
 function Clients({ subject, layout, world }: { subject: Subject; layout: SiteLayout; world: WorldView }) {
   const { view, isBusy } = subject
-  const { speechOf, speakerOf } = useWords(view, { namesSource: true, timesStories: true })
-  return layout.islands.flatMap((island) => {
-    const here = view.clients.filter(({ id }) => island.clients.some((one) => one.id === id))
-    const speaker = isBusy ? undefined : speakerOf(here)
-    return here.map((client) => {
-      const words = client === speaker && !isAboutAnotherKey(client, subject) ? speechOf(client) : null
-      return (
-        <SiteClient
-          key={client.id}
-          id={client.id}
-          island={island}
-          isDark={isSiteDown(world, island.site)}
-          words={words?.unseen ? { ...words, ...words.unseen, took: words.unseen.text.at(-1) } : words}
-        />
-      )
-    })
-  })
+  const speeches = useWords(view, { namesSource: true, timesStories: true })
+  const speechOf = (client: ClientView) => {
+    const words = isBusy || isAboutAnotherKey(client, subject) ? null : speeches.speechOf(client)
+    return words?.unseen ? { ...words, ...words.unseen, took: words.unseen.text.at(-1) } : words
+  }
+  return <SiteClients {...{ world, layout, speechOf }} clients={view.clients} speakerOf={speeches.speakerOf} />
 }

@@ -1,6 +1,5 @@
-import { use } from 'react'
 import { type ProcessId, who } from '../../../../kit/index.ts'
-import { AskWhy, type Box, Label, Person, type Point, Tag } from '../../../../ui/index.ts'
+import { type Box, Label, Person, type Point, Tag, useWhy } from '../../../../ui/index.ts'
 import type { Words } from './client-words.ts'
 
 /** Where a client stands, and the room for its words. */
@@ -11,24 +10,12 @@ export interface Stand extends Point {
 
 export function Client({ id, stand, words }: { id: ProcessId; stand: Stand; words: Words | null }) {
   const { x, y, size, speech } = stand
+  const facing = speech.x > x ? 'right' : 'front'
+  const width = Math.max(52, size * 0.6 + 24)
   return (
     <g data-client={id} className="ring-client">
-      <Person
-        who={who(id)}
-        x={x}
-        y={y}
-        size={size}
-        mood={words?.mood ?? 'calm'}
-        facing={speech.x > x ? 'right' : 'front'}
-      />
-      <Label
-        text={who(id)}
-        width={Math.max(52, size * 0.6 + 24)}
-        x={x}
-        y={y + 12}
-        size={size > 90 ? 18 : 15}
-        weight={700}
-      />
+      <Person who={who(id)} {...{ x, y, size }} facing={facing} mood={words?.mood ?? 'calm'} />
+      <Label text={who(id)} {...{ x, width }} y={y + 12} size={size > 90 ? 18 : 15} weight={700} />
       {words !== null && speech.height >= 24 && (
         <BoxedBubble box={speech} from={{ x, y: y - size * 0.75 }} words={words} />
       )}
@@ -40,8 +27,7 @@ export function Client({ id, stand, words }: { id: ProcessId; stand: Stand; word
 export function BoxedBubble(props: { box: Box; from: Point; words: Words }) {
   const { box, from, words } = props
   const { title: titles, color, unseen, took, subject } = words
-  const ask = use(AskWhy)
-  const why = subject && ask ? () => ask(subject) : undefined
+  const why = useWhy()
   const text = box.height < 44 || words.text.length === 0 ? undefined : words.text
   const { x, y, width, height } = box
   const isTall = height >= 72
@@ -53,7 +39,7 @@ export function BoxedBubble(props: { box: Box; from: Point; words: Words }) {
         : `M${from.x - 8} ${from.y < y ? y + 1 : y + height - 1}l8 ${from.y < y ? -9 : 9} 8 ${from.y < y ? 9 : -9}`
   const line = { x: x + width / 2, width: width - 12 }
   return (
-    <g className="ring-speech" style={{ stroke: color }} cursor={why && 'help'} onClick={why}>
+    <g className="ring-speech" style={{ stroke: color }} {...why(subject)}>
       <rect {...box} rx={height < 30 ? 7 : 14} />
       <path d={tail} />
       <Label
@@ -62,7 +48,6 @@ export function BoxedBubble(props: { box: Box; from: Point; words: Words }) {
         lines={!text && height >= 44 ? 2 : 1}
         y={y + (text ? (isTall ? 19 : height * 0.33) : height / 2)}
         size={height < 50 ? 15 : isTall ? 20 : 18}
-        least={13}
         weight={700}
         color={color}
       />
@@ -76,14 +61,7 @@ export function BoxedBubble(props: { box: Box; from: Point; words: Words }) {
         />
       )}
       {text && !(unseen && isTall) && (
-        <Label
-          {...line}
-          text={text}
-          y={y + (isTall ? 17 + height / 2 : height * 0.72)}
-          size={15}
-          least={13}
-          lines={isTall ? 2 : 1}
-        />
+        <Label {...line} text={text} y={y + (isTall ? 17 + height / 2 : height * 0.72)} lines={isTall ? 2 : 1} />
       )}
     </g>
   )

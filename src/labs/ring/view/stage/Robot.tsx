@@ -34,6 +34,7 @@ export function Robot(props: RobotProps) {
   // A removed server may still take itself for a member.
   const isRemoved = view.removed.includes(id)
   const only = token === undefined ? undefined : onlyToken(view, id)
+  const envelope = `translate(0 ${-size * 0.66}) scale(${Math.min(1.4, size / 48)}) translate(-11 0)`
   const name = only === undefined ? who(id) : `${who(id)} at ${positionOf(only, view.size)}`
   return (
     <Server
@@ -51,11 +52,7 @@ export function Robot(props: RobotProps) {
           crowned={view.layout === 'replicas' && id === view.servers[0]?.id}
         />
         {server.hints.length > 0 && member !== 'left' && (
-          <path
-            className="ring-hint"
-            d={ENVELOPE}
-            transform={`translate(0 ${-size * 0.66}) scale(${Math.min(1.4, size / 48)}) translate(-11 0)`}
-          />
+          <path className="ring-hint" d={ENVELOPE} transform={envelope} />
         )}
       </g>
       {children}

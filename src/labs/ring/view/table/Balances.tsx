@@ -13,6 +13,9 @@ const nameWidth = () => 34 + roomForNames(15)
 /** Lower rows have no text. */
 const LEAST_PITCH = 15
 
+const NOTE = 'Only each key’s first copy counts.'
+const BOLD = { weight: 700, anchor: 'start' } as const
+
 interface BalancesProps {
   box: Box
   balances: readonly Balance[]
@@ -39,14 +42,7 @@ export const Balances = memoByValue(function Balances({ box, balances, hasCopies
         </g>
       ))}
       {hasNote && (
-        <Label
-          text="Only each key’s first copy counts."
-          x={box.x}
-          y={box.y + box.height - 11}
-          size={14}
-          anchor="start"
-          color="var(--dim)"
-        />
+        <Label text={NOTE} x={box.x} y={box.y + box.height - 11} size={14} anchor="start" color="var(--dim)" />
       )}
     </g>
   )
@@ -60,29 +56,15 @@ function Bars(props: { balance: Balance; index: number; unit: number; width: num
   const moves = movesText(balance, index)
   const hasText = pitch >= LEAST_PITCH
   const note = moves ?? (hasText ? 'share of the ring' : `${extent(members, ({ keys }) => keys).join(' to ')} keys`)
+  const noteLook = moves ? { weight: 640 } : { color: 'var(--dim)' }
   const noteStart = width - textWidth(note, 14, 640)
   return (
     <>
-      <Label
-        text={balanceTitles(balance, index)}
-        x={0}
-        y={14}
-        width={noteStart - 26}
-        size={16}
-        weight={700}
-        anchor="start"
-      />
+      <Label text={balanceTitles(balance, index)} y={14} width={noteStart - 26} size={16} {...BOLD} />
       {leaver && (
         <rect x={noteStart - 18} y={8} width={12} height={12} rx={3} style={{ fill: ownerColor(leaver.index) }} />
       )}
-      <Label
-        text={note}
-        x={width}
-        y={14}
-        size={14}
-        anchor="end"
-        {...(moves ? { weight: 640 } : { color: 'var(--dim)' })}
-      />
+      <Label text={note} x={width} y={14} size={14} anchor="end" {...noteLook} />
       {members.map((load, i) => (
         <g key={load.id} transform={`translate(${nameWidth()} ${TITLE + pitch * (i + 0.5)})`}>
           <Bar {...{ load, unit, hasText }} height={pitch * 0.8} />
@@ -110,43 +92,25 @@ function Bar({ load, unit, height, hasText }: { load: Load; unit: number; height
   const end = (keys + gave) * unit
   const moved = (gave + takenBy(load)) * unit
   const isInside = took.length + Math.sign(gave) === 1 && height >= 16 && moved > textWidth(change, 14, 700) + 4
+  const countEnd = end + 10 + textWidth(`${keys}`, 15, 700)
+  const changeLabel = isInside
+    ? { text: change, x: end - moved / 2 - 1, weight: 700, color: gave > 0 ? 'var(--ink)' : 'var(--on-strong)' }
+    : ({ text: change && `(${change})`, x: countEnd, anchor: 'start' } as const)
   return (
     <>
-      {parts.map(
-        (part, i) =>
-          part.keys > 0 && (
-            <rect
-              key={part.from}
-              data-kept={i === 0 || undefined}
-              {...span(
-                sum(parts.slice(0, i), (one) => one.keys),
-                part.keys,
-              )}
-              style={{ fill: ownerColor(part.from) }}
-            />
-          ),
-      )}
+      {parts.map(({ from, keys: count }, i) => {
+        const box = span(
+          sum(parts.slice(0, i), (one) => one.keys),
+          count,
+        )
+        return count > 0 && <rect key={from} data-kept={i === 0 || undefined} {...box} fill={ownerColor(from)} />
+      })}
       {gave > 0 && <rect className="ring-ghost" {...span(keys, gave)} />}
       {hasText && (
         <>
-          <Label text={fitName(id, nameWidth() - 4, 15)} x={-nameWidth()} weight={700} anchor="start" />
-          <Label text={`${keys}`} x={end + 6} weight={700} anchor="start" />
-          {isInside ? (
-            <Label
-              text={change}
-              x={end - moved / 2 - 1}
-              size={14}
-              weight={700}
-              color={gave > 0 ? 'var(--ink)' : 'var(--on-strong)'}
-            />
-          ) : (
-            <Label
-              text={change && `(${change})`}
-              x={end + 10 + textWidth(`${keys}`, 15, 700)}
-              size={14}
-              anchor="start"
-            />
-          )}
+          <Label text={fitName(id, nameWidth() - 4, 15)} x={-nameWidth()} {...BOLD} />
+          <Label text={`${keys}`} x={end + 6} {...BOLD} />
+          <Label {...changeLabel} size={14} />
         </>
       )}
     </>

@@ -49,6 +49,9 @@ export function RecordCard({ layout, subject, hasTabs }: Drawn & { hasTabs: bool
   )
 }
 
+const OPEN = { weight: 700, color: 'var(--ink)' }
+const CLOSED = { weight: 560, color: 'var(--dim)' }
+
 function Tabs({ box: { x, y, height }, open }: { box: Box; open: string }) {
   const width = 146
   return (
@@ -66,13 +69,7 @@ function Tabs({ box: { x, y, height }, open }: { box: Box; open: string }) {
         >
           <path d={`M0 -6h${width}v${height + 10}H0z`} fill="transparent" />
           {id === open && <rect x={2} y={2} width={width - 4} height={height - 4} rx={9} />}
-          <Label
-            text={title}
-            x={width / 2}
-            y={height / 2}
-            weight={id === open ? 700 : 560}
-            color={id === open ? 'var(--ink)' : 'var(--dim)'}
-          />
+          <Label text={title} x={width / 2} y={height / 2} {...(id === open ? OPEN : CLOSED)} />
         </Mark>
       ))}
     </Marks>

@@ -1,5 +1,4 @@
-import { use } from 'react'
-import { AskWhy, fitText, Label, memoByValue, SideSign, Tag, roomForNames } from '../../../../ui/index.ts'
+import { fitText, Label, memoByValue, SideSign, Tag, roomForNames, useWhy } from '../../../../ui/index.ts'
 import type { Cell, CellKind } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { Produce } from '../circle/Produce.tsx'
@@ -15,15 +14,10 @@ interface Line {
   y: number
 }
 
+type HeadProps = Line & { bottom: number; isTall: boolean; names: readonly string[][] }
+
 /** The servers' names and positions. A cut runs down to `bottom`. Letters are for sides that no wall can part. */
-export const Head = memoByValue(function Head({
-  grid,
-  columns,
-  y,
-  bottom,
-  isTall,
-  names,
-}: Line & { bottom: number; isTall: boolean; names: readonly string[][] }) {
+export const Head = memoByValue(function Head({ grid, columns, y, bottom, isTall, names }: HeadProps) {
   const { pitch } = grid
   const borders = columns.filter(({ side }, i) => side !== columns.at(i - 1)?.side).length
   const hasLetters = borders > new Set(columns.map(({ side }) => side)).size
@@ -33,6 +27,7 @@ export const Head = memoByValue(function Head({
     const x = middleOfColumn(grid, i)
     const name = names[i]?.join('\n') ?? id
     const sign = hasLetters ? (pitch >= 58 + roomForNames(14) ? 'beside' : isTall ? 'below' : null) : null
+    const letter = sign === 'beside' ? { x: x + 18 + roomForNames(14) / 2, y: y + 12 } : { x, y: y + 33 + more }
     return (
       <g key={id} data-column={id}>
         {i > 0 && (sign === null || pitch >= 36) && side !== columns[i - 1]?.side && (
@@ -53,31 +48,19 @@ export const Head = memoByValue(function Head({
             dashed={status === 'down' || hasLeft}
           />
         )}
-        {side !== undefined && sign && (
-          <SideSign
-            side={side}
-            {...(sign === 'beside' ? { x: x + 18 + roomForNames(14) / 2, y: y + 12 } : { x, y: y + 33 + more })}
-          />
-        )}
+        {side !== undefined && sign && <SideSign side={side} {...letter} />}
         {isTall && sign !== 'below' && (
-          <Label
-            text={noteOf(column)}
-            x={x}
-            y={y + 34 + more}
-            width={pitch - 2}
-            size={14}
-            color={status === 'up' ? 'var(--dim)' : 'var(--fault)'}
-          />
+          <Label {...noteOf(column)} x={x} y={y + 34 + more} width={pitch - 2} size={14} />
         )}
       </g>
     )
   })
 })
 
-function noteOf({ status, hasLeft, position }: Column): string[] {
-  if (status !== 'up') return [status, status === 'down' ? '✕' : '‖']
-  if (hasLeft) return ['has left', 'left']
-  return position ? [`at ${position}`, position, `${Math.floor(Number(position))}`, ''] : ['']
+function noteOf({ status, hasLeft, position }: Column) {
+  if (status !== 'up') return { text: [status, status === 'down' ? '✕' : '‖'], color: 'var(--fault)' }
+  const place = position ? [`at ${position}`, position, `${Math.floor(Number(position))}`, ''] : ['']
+  return { text: hasLeft ? ['has left', 'left'] : place, color: 'var(--dim)' }
 }
 
 /** A narrower cell would keep too little of a value that is cut off. */
@@ -113,10 +96,11 @@ const SURPRISES: readonly CellKind[] = ['old', 'conflict', 'siblings', 'unconfir
 /** One key. Below it stand the servers that replied to its last write and read. */
 export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
   const { grid, columns, y, row, height, quorums, isChosen, isMuted, action } = props
-  const ask = use(AskWhy)
+  const why = useWhy()
   const { left, right, start, pitch } = grid
   const width = Math.min(pitch, 150) - (pitch > 70 ? 8 : 4)
   const tall = Math.min(26, height - 3)
+  const name = { x: left + 23, width: start - left - 29 - row.hash.length * 8.5 }
   const color = row.isOutOfReach ? 'var(--fault)' : row.lacksQuorum ? 'var(--notice)' : undefined
   return (
     <g
@@ -135,14 +119,7 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
           <Produce name={row.name} size={Math.min(21, height - 2)} />
         )}
       </g>
-      <Label
-        text={row.name}
-        x={left + 23}
-        width={start - left - 29 - row.hash.length * 8.5}
-        anchor="start"
-        weight={row.isLit ? 700 : 500}
-        color={color}
-      />
+      <Label text={row.name} {...name} anchor="start" weight={row.isLit ? 700 : 500} color={color} />
       <Label text={row.hash} x={start - 4} size={14} anchor="end" color="var(--dim)" />
       {row.loss && <Label text={row.loss} x={(start + right) / 2} width={right - start} size={14} color={color} />}
       {row.cells.map(
@@ -153,11 +130,7 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
               className="ring-cell"
               data-cell={cell.server}
               data-kind={cell.kind}
-              {...(ask &&
-                SURPRISES.includes(cell.kind) && {
-                  cursor: 'help',
-                  onClick: () => ask({ type: 'item', process: cell.server, name: row.name }),
-                })}
+              {...why(SURPRISES.includes(cell.kind) && { type: 'item', process: cell.server, name: row.name })}
               data-lit={isChosen || cell.isNew || undefined}
               data-down={columns[i]?.status === 'down' || undefined}
               transform={`translate(${middleOfColumn(grid, i)} 0)`}
@@ -176,28 +149,15 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
 })
 
 function Replies({ grid, columns, y, quorum }: Line & { quorum: Quorum }) {
+  const { left, start, pitch } = grid
   const line = { y, size: 14, weight: 640, color: quorum.type === 'write' ? WRITE : READ }
   return (
     <g data-quorum={quorum.type} data-servers={quorum.servers.toSorted().join(' ')}>
-      <Label
-        {...line}
-        text={quorumWordings(quorum)}
-        x={grid.start - 4}
-        width={grid.start - grid.left - 4}
-        anchor="end"
-      />
-      {columns.map(
-        ({ id }, i) =>
-          quorum.servers.includes(id) && (
-            <Label
-              key={id}
-              {...line}
-              text={replyWordings(quorum, id).slice(grid.pitch >= 76 ? 0 : 1)}
-              x={middleOfColumn(grid, i)}
-              width={grid.pitch - 8}
-            />
-          ),
-      )}
+      <Label {...line} text={quorumWordings(quorum)} x={start - 4} width={start - left - 4} anchor="end" />
+      {columns.map(({ id }, i) => {
+        const text = quorum.servers.includes(id) ? replyWordings(quorum, id).slice(pitch >= 76 ? 0 : 1) : ''
+        return <Label key={id} {...line} text={text} x={middleOfColumn(grid, i)} width={pitch - 8} />
+      })}
     </g>
   )
 }

@@ -46,7 +46,7 @@ const Hidden = memoByValue(function Hidden(props: { caption: string; heads: stri
   const columns = props.heads.map((title, i) => ({ title, cell: (line: string[]) => line[i] }))
   return (
     <div className="visually-hidden">
-      <DataTable caption={props.caption} columns={columns} rows={props.lines} rowKey={([name = '']) => name} />
+      <DataTable caption={props.caption} columns={columns} rows={props.lines} />
     </div>
   )
 })

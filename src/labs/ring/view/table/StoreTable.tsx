@@ -78,16 +78,10 @@ function excerptOf(box: Box, subject: Subject, first: number | null) {
 function useScroll({ litKeys, keys, chosen, isBusy }: Subject) {
   const about = [...litKeys].join()
   const [scrolled, setScrolled] = useState<{ about: string; first: number } | null>(null)
-  const resting = isBusy
-    ? Math.max(
-        0,
-        keys.findIndex(({ key }) => key === chosen?.key),
-      )
-    : null
-  return [
-    scrolled?.about === about ? scrolled.first : resting,
-    (first: number) => setScrolled({ about, first }),
-  ] as const
+  const place = keys.findIndex(({ key }) => key === chosen?.key)
+  const resting = isBusy ? Math.max(0, place) : null
+  const scrollTo = (first: number) => setScrolled({ about, first })
+  return [scrolled?.about === about ? scrolled.first : resting, scrollTo] as const
 }
 
 /** The columns that are left out, and the meaning of the marks in view. */

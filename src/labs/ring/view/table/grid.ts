@@ -23,14 +23,8 @@ export function columnsOf({ x, width }: Box, servers: number): Columns {
   const names = width > 420 ? 138 : 120
   const count = Math.min(servers, Math.floor((width - names) / LEAST_PITCH))
   const pitch = (width - names) / Math.max(2, count)
-  return {
-    left: x,
-    right: x + width,
-    start: x + names,
-    pitch,
-    count,
-    areMarks: servers > MOST_WITH_VALUES || pitch < 36,
-  }
+  const areMarks = servers > MOST_WITH_VALUES || pitch < 36
+  return { left: x, right: x + width, start: x + names, pitch, count, areMarks }
 }
 
 export const middleOfColumn = ({ start, pitch }: Columns, index: number): number => start + pitch * (index + 0.5)
@@ -54,13 +48,6 @@ export function rowsOf({ y, height }: Box, { keys, quorums, hasNote, headLines }
   const body = room - note - lines * LINE
   const count = Math.min(keys, Math.max(1, Math.floor(body / LEAST_ROW)))
   const pitch = clamp(body / Math.max(1, count), LEAST_ROW, 36)
-  return {
-    isTall,
-    top,
-    count,
-    pitch,
-    bottom: top + count * pitch + lines * LINE,
-    hasQuorums: lines > 0,
-    hasNote: note > 0,
-  }
+  const bottom = top + count * pitch + lines * LINE
+  return { isTall, top, count, pitch, bottom, hasQuorums: lines > 0, hasNote: note > 0 }
 }

@@ -1,6 +1,6 @@
 import { who } from '../../../../kit/index.ts'
 import { group, mean } from 'd3'
-import { type Box, clamp, Label, Mark, type Point, useShows } from '../../../../ui/index.ts'
+import { type Box, clamp, Label, Mark, type Point, type Size, useShows } from '../../../../ui/index.ts'
 import type { TreesView } from '../../view-model/view-types.ts'
 
 interface TreeProps {
@@ -87,14 +87,9 @@ export function MerkleTree(props: TreeProps) {
           const node = `${depth} ${index}`
           const face = <Hash {...hash} height={height} root={depth === 0 ? side : null} />
           const label = `Hash ${i + 1} on level ${depth} of ${who(server)}: ${hash.state === 'open' ? 'covered' : hash.state}`
+          const onPress = () => props.onUncover?.(node)
           return isSearch ? (
-            <Mark
-              key={node}
-              id={`${server} ${node}`}
-              label={label}
-              at={{ x, y }}
-              onPress={() => props.onUncover?.(node)}
-            >
+            <Mark key={node} id={`${server} ${node}`} {...{ label, onPress }} at={{ x, y }}>
               {face}
             </Mark>
           ) : (
@@ -108,27 +103,15 @@ export function MerkleTree(props: TreeProps) {
   )
 }
 
-function Hash(props: {
-  width: number
-  height: number
-  digits: string
-  state: keyof typeof SIGNS
-  root: number | null
-}) {
-  const { width, height, digits, state, root } = props
+type HashProps = Size & { digits: string; state: keyof typeof SIGNS; root: number | null }
+
+function Hash({ width, height, digits, state, root }: HashProps) {
+  const anchor = root === -1 ? 'end' : 'start'
   const isShown = useShows('hashes') || SIGNS[state] !== ''
   return (
     <g data-state={state}>
       <rect x={-width / 2} y={-height / 2} {...{ width, height }} rx={7} />
-      {root !== null && (
-        <Label
-          text="root"
-          x={root * (width / 2 + 8)}
-          anchor={root < 0 ? 'end' : 'start'}
-          size={17}
-          color="var(--dim)"
-        />
-      )}
+      {root !== null && <Label text="root" x={root * (width / 2 + 8)} anchor={anchor} size={17} color="var(--dim)" />}
       <Label
         text={isShown ? [`${SIGNS[state]} ${digits}`.trim(), digits, SIGNS[state], ''] : ['?', '']}
         width={width - 2}

@@ -12,6 +12,7 @@ import {
   middleOf,
   type Placed,
   type Layout,
+  Plate,
   type Room,
   row,
   Scene,
@@ -62,13 +63,10 @@ const stacked = ({ width, height }: Room) => ({
 function layoutOf(room: Room, processes: readonly Placed[]): TreesLayout {
   const { across, ...layout } = (room.narrow ? stacked : sideBySide)(room)
   const servers = processes.filter(({ beside }) => beside === null)
-  const spots = layout.halves.map(
-    ({ x, y, width }, i) =>
-      [
-        servers[i]?.id ?? '',
-        { x: x + width * (across[i] ?? 0), y: y + layout.robot * 0.6, r: layout.robot / 2 },
-      ] as const,
-  )
+  const spots = layout.halves.map(({ x, y, width }, i) => {
+    const spot = { x: x + width * (across[i] ?? 0), y: y + layout.robot * 0.6, r: layout.robot / 2 }
+    return [servers[i]?.id ?? '', spot] as const
+  })
   return { ...layout, spots: new Map(spots) }
 }
 
@@ -125,14 +123,10 @@ export function TreesStage(props: LabProps<RingLabView>) {
   )
 }
 
+type LeafProps = LabProps<RingLabView> & { server: ProcessId; names: readonly string[]; box: Box }
+
 /** The key of a leaf. Where a lesson allows it, a press writes mocha to it at this server. */
-function Leaf({
-  view,
-  dispatch,
-  server,
-  names,
-  box,
-}: LabProps<RingLabView> & { server: ProcessId; names: readonly string[]; box: Box }) {
+function Leaf({ view, dispatch, server, names, box }: LeafProps) {
   const hasValues = useShows('values')
   const isButton = useShows('write-buttons', false)
   const key = view.keys.find((one) => one.key === names[0])
@@ -140,23 +134,11 @@ function Leaf({
   const value = hasValues ? valuesText(copyOf(key, server)) : '?'
   const width = box.width - 3
   const { height } = box
+  const name = [names.length > 1 ? `${names.length} keys` : key.key, '']
   const face = (
     <>
-      <rect
-        className="ring-copy"
-        x={-width / 2}
-        y={-height / 2}
-        {...{ width, height }}
-        rx={8}
-        style={isButton ? { stroke: 'var(--accent)' } : {}}
-      />
-      <Label
-        text={[names.length > 1 ? `${names.length} keys` : key.key, '']}
-        y={height / 2 - 11}
-        width={width}
-        size={height > 50 ? 16 : 13}
-        weight={640}
-      />
+      <Plate {...{ width, height }} stroke={isButton ? 'var(--accent)' : 'var(--line-strong)'} strokeWidth={1.5} />
+      <Label text={name} y={height / 2 - 11} width={width} size={height > 50 ? 16 : 13} weight={640} />
       {isDrink(value) ? (
         <Cup drink={value} x={0} y={-9} size={Math.min(width, height - 24)} />
       ) : (
@@ -167,19 +149,10 @@ function Leaf({
   const at = middleOf(box)
   if (!isButton) return <g transform={`translate(${at.x} ${at.y})`}>{face}</g>
   const operation = { type: 'put', key: key.key, value: 'mocha', via: server }
+  const client = (view.clients[view.servers.findIndex((one) => one.id === server)] ?? view.clients[0])?.id ?? ''
+  const onPress = () => dispatch({ type: 'invoke', client, operation })
   return (
-    <Mark
-      id={`${key.key} ${server}`}
-      label={`Write ${key.key} = mocha at ${who(server)}`}
-      at={at}
-      onPress={() =>
-        dispatch({
-          type: 'invoke',
-          client: (view.clients[view.servers.findIndex((one) => one.id === server)] ?? view.clients[0])?.id ?? '',
-          operation,
-        })
-      }
-    >
+    <Mark id={`${key.key} ${server}`} label={`Write ${key.key} = mocha at ${who(server)}`} {...{ at, onPress }}>
       {face}
     </Mark>
   )
