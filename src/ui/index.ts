@@ -108,6 +108,7 @@ export {
   type Standing,
   straight,
 } from './stage/scene/layout.ts'
+export { along, reversed, rounded } from './stage/scene/routes.ts'
 export { useScene } from './stage/scene/scene-context.ts'
 export { Scene } from './stage/scene/Scene.tsx'
 export { Server, type ServerProps } from './stage/scene/Server.tsx'

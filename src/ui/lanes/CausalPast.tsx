@@ -4,16 +4,10 @@ import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Hop } from '../../features/narration/explain.ts'
 import type { Rows } from './geometry/rows.ts'
 
+type CausalPastProps = { hops: readonly Hop[]; rows: Rows; scale: TimeScale }
+
 /** Draws a chain of causes along lanes and messages. Dashes mark a message that did not arrive. */
-export const CausalPast = memo(function CausalPast({
-  hops,
-  rows,
-  scale,
-}: {
-  hops: readonly Hop[]
-  rows: Rows
-  scale: TimeScale
-}) {
+export const CausalPast = memo(function CausalPast({ hops, rows, scale }: CausalPastProps) {
   const drawn = hops.flatMap(({ kind, from, to }) => {
     const start = rows.byId.get(from.process)?.y
     const end = rows.byId.get(to.process)?.y

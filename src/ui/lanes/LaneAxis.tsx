@@ -16,10 +16,6 @@ export const LaneAxis = memo(function LaneAxis({ ticks, scale }: LaneAxisProps) 
 })
 
 export const LaneGrid = memo(function LaneGrid({ ticks, scale, height }: LaneAxisProps & { height: number }) {
-  return (
-    <path
-      className="lane-grid"
-      d={ticks.list.map(({ at }) => `M${Math.round(xOf(scale, at))}.5 0V${height}`).join('')}
-    />
-  )
+  const lines = ticks.list.map(({ at }) => `M${Math.round(xOf(scale, at))}.5 0V${height}`)
+  return <path className="lane-grid" d={lines.join('')} />
 })

@@ -44,15 +44,9 @@ const Columns = memo(function Columns({ counts, lanes, rows, hidden, dense }: Om
 /** A share of the lane that columns take, to either side of its line. */
 const TALL = 0.44
 
-function Wave(props: {
-  row: Row
-  sent: Uint32Array
-  lost: Uint32Array
-  most: number
-  counts: LaneCounts
-  lanes: Lanes
-}) {
-  const { row, sent, lost, most, counts, lanes } = props
+type WaveProps = Pick<LaneColumnsProps, 'counts' | 'lanes'> & Record<'sent' | 'lost', Uint32Array>
+
+function Wave({ row, sent, lost, most, counts, lanes }: WaveProps & { row: Row; most: number }) {
   const tall = row.height * TALL
   const pieces = lanes.pieces.filter(({ process }) => process === row.id)
   return (

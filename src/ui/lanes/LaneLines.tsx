@@ -66,17 +66,9 @@ function drawSpan({ process, type, from, to, links }: LaneSpan, drawing: Drawing
   }
   const row = rows.byId.get(process)
   if (row === undefined) return null
-  return (
-    <rect
-      key={key}
-      className="lane-span"
-      data-span={type}
-      data-lane={process}
-      {...barOn(x, x + width, row.y, Math.max(8, row.height * 0.62))}
-      rx={2}
-      fill={type === 'down' ? `url(#${hatch})` : undefined}
-    />
-  )
+  const box = barOn(x, x + width, row.y, Math.max(8, row.height * 0.62))
+  const fill = type === 'down' ? `url(#${hatch})` : undefined
+  return <rect key={key} className="lane-span" data-span={type} data-lane={process} {...box} rx={2} fill={fill} />
 }
 
 function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
@@ -90,17 +82,9 @@ function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
       <rect key={piece.from} className="lane-band" data-weight={piece.weight} {...box} fill={hueColor(piece.hue)} />
     )
   }
-  const widths = thickness(dense ? 0 : row.height)
-  return (
-    <path
-      key={piece.from}
-      className="lane-piece"
-      data-weight={piece.weight}
-      d={`M${x.toFixed(1)} ${row.y}H${to.toFixed(1)}`}
-      stroke={hueColor(piece.hue)}
-      strokeWidth={row.client ? 1 : widths[piece.weight]}
-    />
-  )
+  const strokeWidth = row.client ? 1 : thickness(dense ? 0 : row.height)[piece.weight]
+  const line = { d: `M${x.toFixed(1)} ${row.y}H${to.toFixed(1)}`, stroke: hueColor(piece.hue), strokeWidth }
+  return <path key={piece.from} className="lane-piece" data-weight={piece.weight} {...line} />
 }
 
 /** A special role, such as leader, is a band, if the lane is high enough. */
@@ -118,14 +102,10 @@ export const Messages = memo(function Messages({ segments, others = 0 }: Message
   const dense = Math.max(0.35, Math.min(1, 1.1 - segments.length / 3_000))
   const routine = segments.filter(({ message }) => message.routine === true)
   const data = segments.filter(({ message }) => message.routine !== true)
+  const isMany = data.length > FEW / 2
   return (
     <>
-      <g
-        className="lane-messages"
-        data-messages={segments.length}
-        data-many={data.length > FEW / 2 || undefined}
-        opacity={dense}
-      >
+      <g className="lane-messages" data-messages={segments.length} data-many={isMany || undefined} opacity={dense}>
         {strandsOf(routine).map(({ color, count, d }) => (
           <path key={`routine ${color}`} d={d} data-count={count} data-routine="" />
         ))}

@@ -43,13 +43,9 @@ const NEAR = 4
 
 function Mark({ mark, more, x, y }: { mark: LaneMark; more: number; x: number; y: number | undefined }) {
   if (y === undefined) return null
+  const place = `translate(${x.toFixed(1)} ${y})`
   return (
-    <g
-      className="lane-mark"
-      data-mark={mark.type}
-      data-lane={mark.process}
-      transform={`translate(${x.toFixed(1)} ${y})`}
-    >
+    <g className="lane-mark" data-mark={mark.type} data-lane={mark.process} transform={place}>
       <title>{more === 0 ? mark.text : `${mark.text}, and ${more} more like it close by`}</title>
       <circle r={6.5} className="lane-mark-ground" />
       {FORMS[mark.type]}

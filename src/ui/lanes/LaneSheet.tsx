@@ -41,18 +41,12 @@ export const LaneSheet = memo(function LaneSheet({ lanes, counts, rows, window, 
   const ticks = useMemo(() => ticksOf(scale), [scale])
   const segments = useMemo(() => segmentsOf(withRoutine(lanes?.messages ?? []), rows, scale), [lanes, rows, scale])
   const tags = tagsOf(lanes, segments, rows, scale)
+  const height = axis + rows.height
   return (
-    <svg
-      className="lane-sheet"
-      width={width}
-      height={axis + rows.height}
-      data-diagram={lanes === null ? 'empty' : 'drawn'}
-    >
-      <defs>
-        <clipPath id={clip}>
-          <rect x={0} y={0} width={Math.max(1, width - left)} height={rows.height} />
-        </clipPath>
-      </defs>
+    <svg className="lane-sheet" {...{ width, height }} data-diagram={lanes === null ? 'empty' : 'drawn'}>
+      <clipPath id={clip}>
+        <rect width={Math.max(1, width - left)} height={rows.height} />
+      </clipPath>
       {axis > 0 && (
         <g className="lane-sheet-axis" transform={`translate(${left} 0)`}>
           <LaneAxis ticks={ticks} scale={scale} />

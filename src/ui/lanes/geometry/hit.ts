@@ -1,3 +1,4 @@
+import { least } from 'd3-array'
 import type { Point } from '../../../base/space-time/plane.ts'
 import { timeAt, type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
@@ -24,16 +25,10 @@ export function distance({ x, y }: Point, { x1, y1, x2, y2 }: Omit<Segment, 'mes
 
 /** The line nearest to a point, if it is near enough. */
 export function nearestSegment(segments: readonly Segment[], point: Point, within: number): Segment | null {
-  let best: Segment | null = null
-  let least = within
-  for (const segment of segments) {
-    if (point.x < segment.x1 - within || point.x > segment.x2 + within) continue
-    const gap = distance(point, segment)
-    if (gap > least) continue
-    best = segment
-    least = gap
-  }
-  return best
+  const near = segments.filter((one) => point.x >= one.x1 - within && point.x <= one.x2 + within)
+  // Of lines that are equally near, the last lies on top.
+  const best = least(near.toReversed(), (segment) => distance(point, segment))
+  return best && distance(point, best) <= within ? best : null
 }
 
 export type Found =
@@ -91,35 +86,20 @@ export function find(
 }
 
 function nearestMark(marks: readonly LaneMark[], rows: Rows, scale: TimeScale, { x, y }: Point): LaneMark | null {
-  let best: LaneMark | null = null
-  let least = MARK
-  for (const mark of marks) {
-    const dx = Math.abs(xOf(scale, mark.at) - x)
-    if (dx > MARK) continue
-    const row = rows.byId.get(mark.process)
-    const dy = mark.type === 'violation' && y < GUTTER + 4 ? 0 : row === undefined ? MARK + 1 : Math.abs(row.y - y)
-    const gap = Math.hypot(dx, dy)
-    if (gap > least || (gap === least && best !== null)) continue
-    best = mark
-    least = gap
+  const gapTo = ({ type, at, process }: LaneMark) => {
+    const isOnFlag = type === 'violation' && y < GUTTER + 4
+    return Math.hypot(xOf(scale, at) - x, isOnFlag ? 0 : (rows.byId.get(process)?.y ?? Infinity) - y)
   }
-  return best
+  const best = least(marks, gapTo)
+  return best && gapTo(best) <= MARK ? best : null
 }
 
 /** The process that a find is about: of a message, who hears it. */
 export function processOf(found: Found): string | null {
-  switch (found.type) {
-    case 'mark':
-      return found.mark.process === '' ? null : found.mark.process
-    case 'message':
-      return found.message.to
-    case 'span':
-      return found.span.process
-    case 'piece':
-      return found.piece.process
-    case 'column':
-      return found.column.process
-  }
+  if (found.type === 'mark') return found.mark.process || null
+  if (found.type === 'message') return found.message.to
+  if (found.type === 'span') return found.span.process
+  return found.type === 'piece' ? found.piece.process : found.column.process
 }
 
 /** The instant that a click on it means; null for the very place of the click. */

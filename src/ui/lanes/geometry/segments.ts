@@ -1,3 +1,4 @@
+import { groups } from 'd3-array'
 import { rounded } from '../../../base/space-time/plane.ts'
 import { crossPath } from '../../../base/space-time/arrows.ts'
 import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
@@ -46,32 +47,16 @@ function shareOf({ sentAt, arrivesAt, endedAt }: LaneMessage): number {
 }
 
 export function segmentsOf(messages: readonly LaneMessage[], rows: Rows, scale: TimeScale): Segment[] {
-  const segments: Segment[] = []
-  for (const message of messages) {
-    const segment = segmentOf(message, rows, scale)
-    if (segment !== null && segment.x2 >= 0) segments.push(segment)
-  }
-  return segments
+  return messages.flatMap((message) => segmentOf(message, rows, scale) ?? []).filter(({ x2 }) => x2 >= 0)
 }
 
 /** All lines of one colour as one path. */
-export interface Strand {
-  color: string
-  count: number
-  d: string
-}
-
-export function strandsOf(segments: readonly Segment[]): Strand[] {
-  const parts = new Map<string, string[]>()
-  for (const { message, x1, y1, x2, y2 } of segments) {
-    const color = hueColor(message.hue)
-    const known = parts.get(color)
-    const d = `M${rounded(x1)} ${rounded(y1)}L${rounded(x2)} ${rounded(y2)}`
-    if (known === undefined) parts.set(color, [d])
-    else known.push(d)
-  }
-  return [...parts].map(([color, list]) => ({ color, count: list.length, d: list.join('') }))
-}
+export const strandsOf = (segments: readonly Segment[]) =>
+  groups(segments, ({ message }) => hueColor(message.hue)).map(([color, lines]) => ({
+    color,
+    count: lines.length,
+    d: lines.map(({ x1, y1, x2, y2 }) => `M${rounded(x1)} ${rounded(y1)}L${rounded(x2)} ${rounded(y2)}`).join(''),
+  }))
 
 /** A small cross where each lost message ended. */
 export function crossesOf(segments: readonly Segment[], size = 2.6): string {

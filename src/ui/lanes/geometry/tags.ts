@@ -20,6 +20,7 @@ const HEIGHT = 16
 /** Requests and messages are named only if there are no more than this. */
 const FEW = 40
 const PLAIN = { fill: 'var(--panel)', ink: 'var(--ink)' }
+const BAD = { fill: 'var(--bad)', ink: 'var(--bad-ink)' }
 const solid = (hue: number | null) => ({ fill: hueColor(hue), ink: hueInk(hue) })
 
 /** The labels of cuts, roles, requests and messages, the most important first. `size` scales the letters. */
@@ -49,13 +50,7 @@ function sized(text: string, size: number, padding = 12) {
 }
 
 function cutTags({ lanes, scale, size }: Plot): Tag[] {
-  const tag = {
-    ...sized('cut', size),
-    preferredX: 0,
-    y: (HEIGHT * size) / 2,
-    fill: 'var(--bad)',
-    ink: 'var(--bad-ink)',
-  }
+  const tag = { ...sized('cut', size), ...BAD, preferredX: 0, y: (HEIGHT * size) / 2 }
   return lanes.spans
     .filter(({ process }) => process === null)
     .map(({ from, to }) => ({ ...tag, key: `cut ${from}`, kind: 'cut', from: xOf(scale, from), to: xOf(scale, to) }))
@@ -75,17 +70,8 @@ function roleTags({ lanes, rows, scale, size, lines }: Plot): Tag[] {
     if (isRepeated || to - from < tag.width || row.height < tag.height / 2) continue
     const ends = lines.flatMap(({ x1, y1, x2, y2 }) => (y1 === row.y ? x1 : y2 === row.y ? x2 : []))
     const avoids = ends.length > FEW ? [] : ends.toSorted((a, b) => a - b)
-    tags.push({
-      ...tag,
-      key: `${process} ${piece.from}`,
-      kind: 'role',
-      from,
-      to,
-      preferredX: 0,
-      avoids,
-      y: row.y,
-      ...solid(hue),
-    })
+    const key = `${process} ${piece.from}`
+    tags.push({ ...tag, ...solid(hue), key, kind: 'role', from, to, preferredX: 0, avoids, y: row.y })
   }
   return tags
 }
@@ -93,24 +79,13 @@ function roleTags({ lanes, rows, scale, size, lines }: Plot): Tag[] {
 function requestTags({ lanes, rows, scale, size }: Plot): Tag[] {
   return few(requestsOf(lanes, rows, scale)).flatMap(({ id, words, row, from, to, hue }, i, all): Tag | [] => {
     if (row.height < 14 * size) return []
-    const tag = {
-      key: id,
-      kind: 'request',
-      ...sized(withoutServer(words), size, 6),
-      height: barHeight(row),
-      y: row.y,
-    } as const
+    const text = sized(withoutServer(words), size, 6)
+    const tag = { ...text, key: id, kind: 'request', height: barHeight(row), y: row.y } as const
     if (tag.width <= to - from) return { ...tag, from, to, preferredX: (from + to - tag.width) / 2, ...solid(hue) }
     // Too long for its bar, so it goes before it.
     const free = all.slice(0, i).findLast((other) => other.row === row)?.to ?? 0
-    return {
-      ...tag,
-      from: Math.max(free, from - tag.width - 2),
-      to: from,
-      preferredX: from,
-      ...PLAIN,
-      ink: hueColor(hue),
-    }
+    const start = Math.max(free, from - tag.width - 2)
+    return { ...tag, ...PLAIN, ink: hueColor(hue), from: start, to: from, preferredX: from }
   })
 }
 

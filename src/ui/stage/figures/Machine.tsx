@@ -1,4 +1,4 @@
-import { use } from 'react'
+import { memo, use } from 'react'
 import { NamePlate } from './NamePlate.tsx'
 import { ownName, who } from '../../../base/names.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
@@ -12,16 +12,16 @@ import { Cross, Stroke } from './Stroke.tsx'
 
 export type Face = 'calm' | 'happy' | 'worried' | 'calling' | 'asleep'
 
-interface MachineProps {
+interface MachineProps extends Partial<Point> {
   /** With its id, it shows in free play that it is slow or that its clock is wrong. */
   id?: ProcessId
-  /** The height of its body, which is centred on the origin. The crown or aerial adds `AERIAL` times as much. */
+  /** The height of its body, which is centred on its point. The crown or aerial adds `AERIAL` times as much. */
   size: number
   color: string
   /** Written on its plate. */
-  text: string
+  text?: string
   fontSize?: number
-  face: Face
+  face?: Face
   /** Defaults to that of the `Server` around it, or else to `up`. */
   status?: Status
   crowned?: boolean
@@ -45,8 +45,9 @@ const FACES: Record<Face | Exclude<Status, 'up'>, readonly [eyes: string, mouth:
 }
 
 /** A server with a face. Its screen and crown look the same in both themes. */
-export function Machine({ id, size, color: own, text, fontSize, face, status: shown, crowned, filled }: MachineProps) {
-  const status = shown ?? use(StatusContext)
+export const Machine = memo(function Machine(props: MachineProps) {
+  const { id, x, y, size, color: own, text = '', fontSize, face = 'calm', crowned, filled } = props
+  const status = props.status ?? use(StatusContext)
   const color = status === 'down' ? 'var(--dim)' : own
   const tone = (share: number, base = 'var(--panel)') => `color-mix(in oklch, ${color} ${share}%, ${base})`
   const pale = `color-mix(in oklab, color-mix(in oklab, ${color} 72%, black) 0%, oklab(0.78 none none))`
@@ -56,7 +57,7 @@ export function Machine({ id, size, color: own, text, fontSize, face, status: sh
   const name = text === id && ownName(id) && who(id)
   const half = text.length < 3 && size > 56 ? 21 : 37
   return (
-    <>
+    <g transform={(x ?? y) === undefined ? undefined : `translate(${x ?? 0} ${y ?? 0})`}>
       <g transform={`scale(${size / 100})`} strokeLinecap="round" strokeLinejoin="round">
         <ellipse cy={50} rx={42} ry={3.5} fillOpacity={0.12} />
         <path d="M-23,40v5M23,40v5" strokeWidth={11} style={{ stroke: limbs }} />
@@ -98,9 +99,9 @@ export function Machine({ id, size, color: own, text, fontSize, face, status: sh
       )}
       {id !== undefined && <FaultBadges {...{ id, size }} />}
       <StatusBadge status={status} x={size * 0.43} y={size * -0.47} r={Math.max(8, size * 0.12)} />
-    </>
+    </g>
   )
-}
+})
 
 /** A path that rises by `height` above the straight line, whichever way it runs. */
 export const arcOver = (a: Point, b: Point, height: number): Route =>

@@ -1,12 +1,14 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { Flying } from '../../../features/narration/world-view.ts'
 import type { LabProps } from '../../lab-view.ts'
 import { onDemand } from '../../later.ts'
-import { type LookOf, lossesToDraw, MessageMarks, MOST_MARKS } from './message-marks.ts'
+import type { Layout } from './layout.ts'
+import { type Look, type LookOf, lossesToDraw, MessageMarks, MOST_MARKS } from './message-marks.ts'
 import type { Line } from './cut-lines.ts'
 import { useScene } from './scene-context.ts'
 
 interface MessagesProps extends Pick<LabProps<unknown>, 'world' | 'cursor' | 'playing' | 'speed' | 'dispatch'> {
-  message?: LookOf
+  message?(flight: Flying, layout: Layout): Look | null
   mostPills?: number
   /** The group that takes the paths, below the marks. */
   wires: SVGGElement

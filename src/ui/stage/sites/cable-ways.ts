@@ -1,6 +1,6 @@
-import { cumsum, range, scaleLinear } from 'd3'
+import { range } from 'd3'
 import { add, between, type Box, clamp, distance, type Point } from '../geometry.ts'
-import { middleOf, type Route } from '../scene/layout.ts'
+import { middleOf } from '../scene/layout.ts'
 import type { Island, Islands } from './islands.ts'
 
 export interface Cable {
@@ -93,18 +93,4 @@ function curveThrough(from: Point, via: Point, to: Point): Point[] {
   return range(17)
     .map((i) => i / 16)
     .map((t) => between(between(from, via, t / at), between(via, to, (t - at) / (1 - at)), t))
-}
-
-/** Follows the points at an even speed. */
-export function routeAlong(points: readonly Point[]): Route {
-  const lengths = [...cumsum(points.map((point, i) => distance(points[i - 1] ?? point, point)))]
-  const shares = lengths.map((length) => length / (lengths.at(-1) ?? 1))
-  const along = (axis: keyof Point) =>
-    scaleLinear(
-      shares,
-      points.map((point) => point[axis]),
-    )
-  const x = along('x')
-  const y = along('y')
-  return (share) => ({ x: x(share), y: y(share) })
 }

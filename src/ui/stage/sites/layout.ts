@@ -4,7 +4,8 @@ import type { Size } from '../../use-size.ts'
 import { arcOver } from '../figures/Machine.tsx'
 import { type Box, boxAround, clamp } from '../geometry.ts'
 import { boxOf, edgeOf, type Layout, middleOf, type Room, type Route } from '../scene/layout.ts'
-import { type Cable, layCables, routeAlong } from './cable-ways.ts'
+import { along } from '../scene/routes.ts'
+import { type Cable, layCables } from './cable-ways.ts'
 import { type Islands, placeIslands, type Residents } from './islands.ts'
 
 export interface SiteLayout extends Layout, Islands {
@@ -93,5 +94,5 @@ function routeBetween(from: ProcessId, to: ProcessId, { islands, detail }: Islan
   const headOf = ({ x, y, height }: Box) => ({ x, y: y - height * 0.6 })
   if (cable === undefined) return arcOver(headOf(start), headOf(end), detail.size * 0.3)
   const way = cable.a === start.site ? cable.way : cable.way.toReversed()
-  return routeAlong([edgeOf(start, way[0] ?? end), ...way, edgeOf(end, way.at(-1) ?? start)])
+  return along([edgeOf(start, way[0] ?? end), ...way, edgeOf(end, way.at(-1) ?? start)])
 }

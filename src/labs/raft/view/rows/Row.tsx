@@ -104,7 +104,7 @@ export function Robot({ server, view, world, layout }: Omit<RowProps, 'columns' 
   const face = faceOf(server, decided?.type === 'mismatch')
   return (
     <Server id={id} label={describeServer(view, world, id)} data={dataOf(server, id === view.leader)}>
-      <Figure
+      <Machine
         {...{ id, face }}
         {...leaderLook(server)}
         size={layout.robot}
@@ -113,8 +113,6 @@ export function Robot({ server, view, world, layout }: Omit<RowProps, 'columns' 
     </Server>
   )
 }
-
-const Figure = memoByValue(Machine)
 
 const Name = memoByValue(function Name(props: { words: readonly string[]; term: number; box: Box; font: number }) {
   const { words, term, box, font } = props
