@@ -28,41 +28,26 @@ interface ToolProps {
 }
 
 /** The standard button. */
-export function Tool({
-  disabled: own = null,
-  uses,
-  title,
-  className = 'button',
-  pressed,
-  checked,
-  control,
-  tool,
-  suggested,
-  label,
-  popup,
-  expanded,
-  submits = false,
-  onClick,
-  children,
-}: ToolProps) {
-  const disabled = useForbidden(uses) ?? own
+export function Tool(props: ToolProps) {
+  const { uses, title, className = 'button', checked, submits = false, onClick, children } = props
+  const disabled = useForbidden(uses) ?? props.disabled ?? null
   return (
     <button
       type={submits ? 'submit' : 'button'}
       className={className}
       title={disabled ?? title}
-      aria-label={label}
+      aria-label={props.label}
       aria-description={disabled ?? undefined}
       data-why={disabled ?? undefined}
       aria-disabled={disabled === null ? undefined : true}
-      aria-pressed={pressed}
+      aria-pressed={props.pressed}
       role={checked === undefined ? undefined : 'switch'}
       aria-checked={checked}
-      data-control={control}
-      data-tool={tool}
-      data-suggested={suggested ? '' : undefined}
-      aria-haspopup={popup}
-      aria-expanded={expanded}
+      data-control={props.control}
+      data-tool={props.tool}
+      data-suggested={props.suggested ? '' : undefined}
+      aria-haspopup={props.popup}
+      aria-expanded={props.expanded}
       onClick={(event) => {
         if (disabled === null) onClick?.()
         else event.preventDefault()

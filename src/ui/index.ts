@@ -77,6 +77,7 @@ export {
   clamp,
   distance,
   overlaps,
+  placed,
   type Point,
   polar,
   sharedArea,

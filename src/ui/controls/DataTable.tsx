@@ -80,14 +80,10 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
 }
 
 function Cell<Row>({ column, row, isHeader }: { column: Column<Row>; row: Row; isHeader: boolean }) {
+  const marks = { 'data-align': column.align, 'data-mono': column.mono || undefined, ...column.marks?.(row) }
   const Tag = isHeader ? 'th' : 'td'
   return (
-    <Tag
-      scope={isHeader ? 'row' : undefined}
-      data-align={column.align}
-      data-mono={column.mono || undefined}
-      {...column.marks?.(row)}
-    >
+    <Tag scope={isHeader ? 'row' : undefined} {...marks}>
       {column.cell(row)}
     </Tag>
   )

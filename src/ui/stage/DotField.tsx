@@ -1,4 +1,4 @@
-import { least } from 'd3-array'
+import { least } from 'd3'
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react'
 import type { Micros } from '../../base/units.ts'
 import type { Flying } from '../../features/narration/world-view.ts'

@@ -57,6 +57,8 @@ export interface MarkProps {
   data?: Readonly<Record<`data-${string}`, string | number | boolean | undefined>>
   /** By click, Enter or Space. `element` is the mark, to place a menu beside it. */
   onPress(element: SVGGElement): void
+  /** After a click the mark gives up the focus, so that Space plays. */
+  blurs?: boolean
   /** Whether a pointer is over the mark or the focus is on it. */
   onPoint?(pointed: boolean): void
   children: ReactNode
@@ -77,7 +79,10 @@ export function Mark(props: MarkProps) {
       aria-pressed={selected}
       data-spot={id}
       transform={at && `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}
-      onClick={(event) => onPress(event.currentTarget)}
+      onClick={({ currentTarget: mark }) => {
+        if (props.blurs && !mark.matches(':focus-visible')) mark.blur()
+        onPress(mark)
+      }}
       onPointerEnter={onPoint && (() => onPoint(true))}
       onPointerLeave={onPoint && (() => onPoint(false))}
       onBlur={onPoint && (() => onPoint(false))}

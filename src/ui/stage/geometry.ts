@@ -35,6 +35,9 @@ export const boxAround = (centre: Point, halfWidth: number, halfHeight: number):
   height: halfHeight * 2,
 })
 
+/** The style that puts an HTML element in a box of the stage. */
+export const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height })
+
 export const centroid = (points: readonly Point[]): Point => ({
   x: points.reduce((sum, p) => sum + p.x, 0) / Math.max(1, points.length),
   y: points.reduce((sum, p) => sum + p.y, 0) / Math.max(1, points.length),

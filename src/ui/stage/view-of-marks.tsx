@@ -80,15 +80,11 @@ const ServerMark = memo(function ServerMark(props: ProcessMark & { id: ProcessId
   // The words are on the outer side, where no message passes.
   const isAbove = spot.y < room.height / 2 - 1
   const noteColor = status === 'up' ? 'var(--notice)' : 'var(--fault)'
+  const face = warning ? 'worried' : 'calm'
   const [y, way] = isAbove ? [-r * 1.3 - 14, -1] : [r + 12, 1]
   return (
     <Server id={id} label={`${id}, ${says}`}>
-      <Machine
-        size={1.8 * r}
-        text={r < 18 ? '' : id}
-        color={hueColor(hue ?? null)}
-        face={warning ? 'worried' : 'calm'}
-      />
+      <Machine size={1.8 * r} text={r < 18 ? '' : id} color={hueColor(hue ?? null)} face={face} />
       {r < 18 ? <Label text={id} y={y} weight={700} /> : text && <Label text={text} y={y} />}
       {note && <Label text={note} y={text || r < 18 ? y + 18 * way : y} weight={640} color={noteColor} />}
     </Server>

@@ -45,12 +45,8 @@ function whenOf(control: Control): string | undefined {
 }
 
 /** Neighbours that take effect alike share one note. */
-export function SettingsGroup({
-  controls,
-  direction = 'row',
-  className = '',
-  style,
-}: Omit<Props, 'ids'> & { controls: readonly Control[] }) {
+export function SettingsGroup(props: Omit<Props, 'ids'> & { controls: readonly Control[] }) {
+  const { controls, direction = 'row', className = '', style } = props
   const row = useLabControls((s) => s.row)
   if (controls.length === 0) return null
   const groups: { when: string | undefined; members: Control[] }[] = []

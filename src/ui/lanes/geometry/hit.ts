@@ -1,4 +1,4 @@
-import { least } from 'd3-array'
+import { least } from 'd3'
 import type { Point } from '../../../base/space-time/plane.ts'
 import { timeAt, type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'

@@ -1,4 +1,4 @@
-import { least } from 'd3-array'
+import { least } from 'd3'
 
 /** The mark after or before an instant. */
 export function markBeside<T extends { at: number }>(marks: readonly T[], now: number, by: 1 | -1): T | null {

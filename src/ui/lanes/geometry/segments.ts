@@ -1,4 +1,4 @@
-import { groups } from 'd3-array'
+import { groups } from 'd3'
 import { rounded } from '../../../base/space-time/plane.ts'
 import { crossPath } from '../../../base/space-time/arrows.ts'
 import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'

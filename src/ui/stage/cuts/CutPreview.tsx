@@ -46,6 +46,7 @@ function outcomeOf(sides: readonly (readonly ProcessId[])[], links: number): str
 function StrokeLine({ stroke, geometry, says }: { stroke: Stroke; geometry: StageGeometry; says: string | null }) {
   const { x, y } = stroke.points.at(-1) ?? geometry.centre
   const half = tagWidth(says ?? '') / 2 + 4
+  const above = { x: clamp(x, half, geometry.width - half), y: clamp(y - 36, 16, geometry.height - 16) }
   return (
     <>
       <path className="stroke" d={pathThrough(stroke.line)} />
@@ -53,15 +54,7 @@ function StrokeLine({ stroke, geometry, says }: { stroke: Stroke; geometry: Stag
       <g className="stroke-tip" transform={`translate(${x} ${y})`}>
         <Disc icon="scissors" />
       </g>
-      {says !== null && (
-        <Tag
-          text={says}
-          x={clamp(x, half, geometry.width - half)}
-          y={clamp(y - 36, 16, geometry.height - 16)}
-          color="var(--fault)"
-          hollow
-        />
-      )}
+      {says !== null && <Tag text={says} {...above} color="var(--fault)" hollow />}
     </>
   )
 }

@@ -31,6 +31,7 @@ interface MachineProps extends Partial<Point> {
 
 export const AERIAL = 0.24
 
+const VENTS = 'M-35,15h7m-7,6h7m-7,6h7M28,15h7m-7,6h7m-7,6h7'
 const EYES = 'M-13,-26v4M13,-26v4'
 const ASLEEP = 'M-19,-24q6,6 12,0M7,-24q6,6 12,0M-3,-10h6'
 const FACES: Record<Face | Exclude<Status, 'up'>, readonly [eyes: string, mouth: string]> = {
@@ -81,14 +82,7 @@ export const Machine = memo(function Machine(props: MachineProps) {
           <path d={mouth} strokeWidth={3} />
         </g>
         <rect x={-half} y={6} width={2 * half} height={29} rx={9} style={{ fill: 'var(--panel)' }} />
-        {half < 30 && (
-          <path
-            d="M-35,15h7m-7,6h7m-7,6h7M28,15h7m-7,6h7m-7,6h7"
-            strokeWidth={2.4}
-            style={{ stroke: limbs }}
-            strokeOpacity={0.6}
-          />
-        )}
+        {half < 30 && <Stroke d={VENTS} width={2.4} color={limbs} opacity={0.6} />}
       </g>
       {name ? (
         <NamePlate id={text} {...{ name, size, color }} />

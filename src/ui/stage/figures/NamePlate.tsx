@@ -4,6 +4,7 @@ import { nameLines } from '../text/fit-name.ts'
 import { SceneContext } from '../scene/scene-context.ts'
 import { Label, useLeastSize } from '../text/Label.tsx'
 import { textWidth } from '../text/measure.ts'
+import { Plate } from './Plate.tsx'
 
 const WIDEST = 132
 const WIDEST_ON_A_PHONE = 100
@@ -13,13 +14,7 @@ export function NamePlate({ id, name, size, color }: { id: string; name: string;
   const { font, lines, width, height, y } = usePlate(id, name, size)
   return (
     <>
-      <rect
-        {...{ width, height }}
-        x={-width / 2}
-        y={y - height / 2}
-        rx={6}
-        style={{ fill: 'var(--panel)', stroke: color }}
-      />
+      <Plate {...{ y, width, height }} rx={6} stroke={color} strokeWidth={1} />
       <Label className="name own-name" text={lines.join('\n')} lines={2} y={y} size={font} weight={700} />
     </>
   )

@@ -65,13 +65,8 @@ export function MessageCard({ flight, mark, dispatch, onClose }: CardProps) {
   )
 }
 
-function Card({
-  flight,
-  mark,
-  says,
-  onClose,
-  children,
-}: Omit<CardProps, 'dispatch'> & { says: string; children: ReactNode }) {
+function Card(props: Omit<CardProps, 'dispatch'> & { says: string; children: ReactNode }) {
+  const { flight, mark, says, onClose, children } = props
   const { type, from, to } = flight
   const root = useRef<HTMLDivElement>(null)
   const saysId = useId()

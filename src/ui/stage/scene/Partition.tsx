@@ -2,6 +2,7 @@ import { least } from 'd3'
 import { who } from '../../../base/names.ts'
 import { useMemo } from 'react'
 import { linkKey } from '../../../base/link-key.ts'
+import { crossPath } from '../../../base/space-time/arrows.ts'
 import { pathThrough } from '../../../base/space-time/plane.ts'
 import { type CutPair, type Division, divide, linksToMend, pairsAcross, sidesOf } from '../../../base/sides.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
@@ -92,11 +93,10 @@ export function Borders(props: BorderProps) {
 
 /** The links that are cut one way, or within a side. */
 export function CutLinks({ partition }: { partition: Partition }) {
-  const { pairs, within } = partition
-  if (pairs.length === 0) return null
+  const pairs = [...arrowsOf(partition), ...partition.within.slice(0, MOST_LINKS)]
   return (
     <g>
-      {[...arrowsOf(partition), ...within.slice(0, MOST_LINKS)].map((pair) => (
+      {pairs.map((pair) => (
         <CutLink key={linkKey(pair.a, pair.b)} pair={pair} />
       ))}
     </g>
@@ -104,11 +104,7 @@ export function CutLinks({ partition }: { partition: Partition }) {
 }
 
 /** The scissors, and a button for each cut and each cut link that heals it. */
-export function CutButtons({
-  partition,
-  world,
-  dispatch,
-}: { partition: Partition } & Pick<LabProps<unknown>, 'world' | 'dispatch'>) {
+export function CutButtons({ partition, world, dispatch }: BorderProps & Pick<LabProps<unknown>, 'dispatch'>) {
   const { layout } = useScene()
   const { gaps = [] } = layout
   const sides = gaps.length === 0 ? [] : sidesOf(world)
@@ -123,20 +119,12 @@ export function CutButtons({
         const { a, b } = pair
         const name = `Heal the link between ${who(a)} and ${who(b)}`
         const at = healPoint(layout, pair)
+        if (at === null) return null
         return (
-          at && (
-            <Mark
-              key={linkKey(a, b)}
-              id={name}
-              className="cut-label"
-              label={name}
-              at={at}
-              onPress={() => mend([[a], [b]])}
-            >
-              <title>{name}</title>
-              <HealCross />
-            </Mark>
-          )
+          <Mark key={a + b} id={name} className="cut-label" label={name} at={at} onPress={() => mend([[a], [b]])}>
+            <title>{name}</title>
+            <HealCross />
+          </Mark>
         )
       })}
       {!areGapsEnough &&
@@ -185,7 +173,7 @@ function BlockedWay({ route, near }: { route: Route; near: Point }) {
     <g className="cut-way">
       <path d={pathOf(route, 0, end)} />
       <path d="M-11 -6 0 0 -11 6z" fill="var(--fault)" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
-      <path d={`M${cross.x - 6} ${cross.y - 6}l12 12m0 -12l-12 12`} />
+      <path d={crossPath(cross, 6)} />
     </g>
   )
 }

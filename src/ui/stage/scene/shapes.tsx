@@ -42,14 +42,8 @@ function Shadow({ x, y, width, height, rx }: Box & { rx: number }) {
 
 /** A leader's crown. Its base is centred on the point, and it is 22 units high at size 1. */
 export function Crown({ x = 0, y = 0, size = 1, color }: Partial<Point> & { size?: number; color: string }) {
-  return (
-    <path
-      className="crown-shape"
-      transform={`translate(${x} ${y}) scale(${size})`}
-      d="M-16 0l-3 -19 11 8 8 -14 8 14 11 -8 -3 19z"
-      style={{ color }}
-    />
-  )
+  const place = `translate(${x} ${y}) scale(${size})`
+  return <path className="crown-shape" transform={place} d="M-16 0l-3 -19 11 8 8 -14 8 14 11 -8 -3 19z" color={color} />
 }
 
 /** A message at rest, for a legend or a value that has arrived. Without text it is a dot. */

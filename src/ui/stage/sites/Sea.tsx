@@ -25,13 +25,8 @@ export function Sea({ world, layout, room }: { world: WorldView; layout: SiteLay
   )
 }
 
-const Water = memo(function Water({
-  layout: { islands, cables, foot, detail },
-  room,
-}: {
-  layout: SiteLayout
-  room: Room
-}) {
+const Water = memo(function Water({ layout, room }: { layout: SiteLayout; room: Room }) {
+  const { islands, cables, foot, detail } = layout
   const taken = [
     ...islands.map(({ land }) => inset(land, -16, -detail.size)),
     ...cables.map(({ label }) => boxAround(label, 90, 40)),
@@ -41,17 +36,13 @@ const Water = memo(function Water({
     .map((i) => ({ x: ((i * 0.7549) % 1) * (foot.width - 40), y: 12 + ((i * 0.5698) % 1) * (foot.y - 20) }))
     .filter((at) => !taken.some((box) => overlaps(box, { ...at, width: 44, height: 6 })))
   const reach = Math.min(12, detail.shore)
+  const shallowsOf = (land: Box) => inset({ ...land, y: land.y + CLIFF }, -reach, -reach * 0.6)
   return (
     <>
       <rect className="site-water" width={room.width} height={room.height} />
       <path className="site-waves" d={waves.map(({ x, y }) => `M${x} ${y}q7 -7 14 0t14 0t14 0`).join('')} />
       {islands.map(({ site, land }) => (
-        <rect
-          key={site}
-          className="site-shallows"
-          {...inset({ ...land, y: land.y + CLIFF }, -reach, -reach * 0.6)}
-          rx={roundingOf(land) + reach}
-        />
+        <rect key={site} className="site-shallows" {...shallowsOf(land)} rx={roundingOf(land) + reach} />
       ))}
     </>
   )

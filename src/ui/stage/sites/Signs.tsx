@@ -129,9 +129,8 @@ const Button = memoByValue(function Button({ type, label, at, commands: [first, 
       {...{ label, at }}
       className={type === 'cut' ? 'verb scissors' : 'verb'}
       data={{ 'data-shown': true, 'data-picture': 'none', 'data-is': isRepair ? 'down' : undefined }}
-      onPress={(mark) => {
-        // After a click, Space plays.
-        if (!mark.matches(':focus-visible')) mark.blur()
+      blurs
+      onPress={() => {
         arm(null)
         dispatch(first, others)
       }}
@@ -148,15 +147,10 @@ export function SideLetters({ world, layout }: Props) {
   if (sides.length < 2) return null
   return layout.islands
     .flatMap(({ servers }) => servers)
-    .map(({ id, x, y, width }) => (
-      <SideSign
-        key={id}
-        side={sides.findIndex((ids) => ids.includes(id))}
-        of={who(id)}
-        x={x + width * 0.56}
-        y={y - width * 0.16}
-      />
-    ))
+    .map(({ id, x, y, width }) => {
+      const side = sides.findIndex((ids) => ids.includes(id))
+      return <SideSign key={id} side={side} of={who(id)} x={x + width * 0.56} y={y - width * 0.16} />
+    })
 }
 
 /** What the times mean, and why requests are stuck. `taken` is the width of the controls at the line's end. */

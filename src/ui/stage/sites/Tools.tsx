@@ -1,7 +1,7 @@
 import { type ComponentType, memo, type ReactNode, use } from 'react'
 import { setInputs, useInputs } from '../../controls/row/inputs.ts'
 import { Segments } from '../../controls/Segments.tsx'
-import type { Box } from '../geometry.ts'
+import { type Box, placed } from '../geometry.ts'
 import type { Room } from '../scene/layout.ts'
 import { SitePanelContext } from '../site-panel.ts'
 import type { SiteLayout } from './layout.ts'
@@ -38,30 +38,18 @@ interface Props {
   children: ReactNode
 }
 
-const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height })
-
 /** The controls over the map: the settings, the record's tabs, and the button that folds it. */
 export function Tools({ layout: { card, foot, isCovered }, room, tabs, hasTabs, mayFold, children }: Props) {
   const head = card && hasTabs && { x: card.x + 8, y: card.y, width: card.width - 16, height: TABS }
+  const settings = { ...foot, width: foot.width - (card ? 0 : foldWidth(room)) }
+  const open = (tab: string) => setInputs({ tab, record: tab })
   return (
     <>
-      <div
-        className="site-tools"
-        data-picture="none"
-        hidden={isCovered}
-        style={placed({ ...foot, width: foot.width - (card ? 0 : foldWidth(room)) })}
-      >
+      <div className="site-tools" data-picture="none" hidden={isCovered} style={placed(settings)}>
         {children}
       </div>
       <div className="site-tools" data-picture="none" style={placed(head || foot)}>
-        {head && (
-          <Segments
-            label="Record"
-            options={tabs.all}
-            value={tabs.open.value}
-            onChange={(tab) => setInputs({ tab, record: tab })}
-          />
-        )}
+        {head && <Segments label="Record" options={tabs.all} value={tabs.open.value} onChange={open} />}
         {(head ? mayFold : !card) && (
           <button type="button" className="button" onClick={() => setInputs({ unfolded: card ? undefined : 'record' })}>
             {card ? 'Map' : room.narrow ? 'Table' : tabs.open.label}

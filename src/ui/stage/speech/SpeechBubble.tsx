@@ -10,14 +10,10 @@ interface SpeechBubbleProps extends Omit<BubbleProps, 'title' | 'text' | 'color'
 }
 
 /** A client's bubble. */
-export const SpeechBubble = ({ speech, room, ...place }: SpeechBubbleProps) => (
-  <Bubble
-    {...place}
-    {...linesOf(speech, place.size, room)}
-    color={speech.color}
-    subject={speech.subject ?? undefined}
-  />
-)
+export function SpeechBubble({ speech, room, ...place }: SpeechBubbleProps) {
+  const { color, subject } = speech
+  return <Bubble {...place} {...linesOf(speech, place.size, room)} color={color} subject={subject ?? undefined} />
+}
 
 /** The wordings of a speech that fit, or without a `room` the first ones. */
 export const linesOf = ({ title, text }: Speech, size = 14, room = Infinity) => ({

@@ -58,16 +58,10 @@ function Tagged(
   const isBeside = width >= Math.max(76, 3 * textWidth(tag, 14))
   const rise = !isBeside && height >= 32 ? 7.5 : 0
   const taken = isBeside && !props.isCentred ? textWidth(tag, 14) + 10 : 0
+  const place = { x: taken / 2, y: -rise, width: width - 4 - taken }
   return (
     <>
-      <Label
-        {...{ text, color }}
-        size={rise ? 14 : size}
-        x={taken / 2}
-        y={-rise}
-        width={width - 4 - taken}
-        weight={620}
-      />
+      <Label {...{ text, color }} {...place} size={rise ? 14 : size} weight={620} />
       {isBeside && <Label text={tag} color={color} size={13} x={7 - width / 2} anchor="start" />}
       {rise > 0 && <Label text={tag} color={color} size={13} y={rise} />}
     </>

@@ -2,7 +2,7 @@ import { useId } from 'react'
 import { ownName, who } from '../../../base/names.ts'
 import { Appear, Presence } from '../../motion/Appear.tsx'
 import type { Size } from '../../use-size.ts'
-import type { Point } from '../geometry.ts'
+import { boxAround, type Point } from '../geometry.ts'
 import { Mark, Marks } from '../Mark.tsx'
 import type { Wordings } from '../text/fit.ts'
 import { Label } from '../text/Label.tsx'
@@ -52,29 +52,15 @@ export function Logs(props: LogsProps) {
       </g>
       {layout.names.map(({ text, width, ...at }) => {
         const color = text === selected ? 'var(--accent)' : undefined
-        const name = (
-          <Label
-            key={text}
-            text={ownName(text) ? who(text) : text}
-            {...{ width, color }}
-            {...at}
-            size={14}
-            weight={640}
-          />
-        )
-        return onSelect ? (
-          <Mark
-            key={text}
-            id={text}
-            label={ownName(text) ?? text}
-            selected={text === selected}
-            onPress={() => onSelect(text)}
-          >
-            <rect x={at.x - width / 2} y={at.y - 12} width={width} height={24} fill="transparent" />
+        const shown = ownName(text) ? who(text) : text
+        const name = <Label key={text} text={shown} {...{ width, color }} {...at} size={14} weight={640} />
+        if (onSelect === undefined) return name
+        const label = ownName(text) ?? text
+        return (
+          <Mark key={text} id={text} label={label} selected={text === selected} onPress={() => onSelect(text)}>
+            <rect {...boxAround(at, width / 2, 12)} fill="transparent" />
             {name}
           </Mark>
-        ) : (
-          name
         )
       })}
       <Marks label="Log entries" ids={logs.flatMap(({ entries }) => entries.flatMap(({ id, why }) => (why ? id : [])))}>

@@ -97,6 +97,8 @@ function CellMarks(props: PlacedCell & { size: number; track: number; isStart: b
   const small = Math.round(size * 0.8)
   const isSolid = plate && plate.look === 'solid'
   const color = cell.color ?? (isSolid ? 'var(--on-strong)' : row < 0 ? 'var(--dim)' : undefined)
+  const noteColor = isSolid ? color : 'var(--dim)'
+  const font = row < 0 && !cell.color ? { size: small, weight: 500 } : { size, weight: 620 }
   const rise = note === '' ? 0 : (LEADING * size) / 2
   const edge = Math.min(0.2 * size, (box.height - size * LEADING * lines.length - 2 * rise) / 2.5)
   return (
@@ -106,22 +108,8 @@ function CellMarks(props: PlacedCell & { size: number; track: number; isStart: b
       )}
       {bar && <rect x={left} y={middle.y - thick / 2} width={length} height={thick} rx={4} fill={bar.color} />}
       {cell.draw?.(box, size)}
-      <Label
-        {...place}
-        text={lines.join('\n')}
-        lines={2}
-        y={middle.y - rise}
-        size={row < 0 && !cell.color ? small : size}
-        weight={row < 0 && !cell.color ? 500 : 620}
-        color={color}
-      />
-      <Label
-        {...place}
-        text={note}
-        y={middle.y + rise * lines.length}
-        size={small}
-        color={isSolid ? color : 'var(--dim)'}
-      />
+      <Label {...place} {...font} text={lines.join('\n')} lines={2} y={middle.y - rise} color={color} />
+      <Label {...place} text={note} y={middle.y + rise * lines.length} size={small} color={noteColor} />
     </>
   )
 }

@@ -50,17 +50,11 @@ export function Label(props: LabelProps) {
   const { lines, size } = fitText(text, { width, size: wanted, least, lines: props.lines, font: weight })
   const above = from === 'first' ? 0 : (lines.length - 1) / (from === 'last' ? 1 : 2)
   const style = { fontSize: size, fontWeight: weight, textAnchor: anchor, fill: color }
+  const baseline = (line: number) => y + size * (DROP + LEADING * (line - above))
   return [...lines.entries()].map(
     ([i, line]) =>
       line !== '' && (
-        <text
-          key={i}
-          className={props.className}
-          {...props.data}
-          x={x}
-          y={y + size * (DROP + LEADING * (i - above))}
-          style={style}
-        >
+        <text key={i} className={props.className} {...props.data} x={x} y={baseline(i)} style={style}>
           {line}
         </text>
       ),

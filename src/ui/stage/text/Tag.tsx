@@ -30,17 +30,11 @@ export function Tag(props: TagProps) {
   const width = Math.max(0, Math.min(most, tagWidth(text, size)))
   const height = size + 10
   const middle = x + { start: width / 2, middle: 0, end: -width / 2 }[anchor]
+  const plate = { x: -width / 2, y: -height / 2, width, height, rx: height / 2 }
+  const paint = { fill: hollow ? 'var(--panel)' : color, stroke: color }
   return (
     <g className={props.className} {...props.data} transform={`translate(${middle} ${y})`} pointerEvents="none">
-      <rect
-        {...{ width, height }}
-        x={-width / 2}
-        y={-height / 2}
-        rx={height / 2}
-        strokeWidth={1.5}
-        strokeDasharray={dashed ? '4 3' : undefined}
-        style={{ fill: hollow ? 'var(--panel)' : color, stroke: color }}
-      />
+      <rect {...plate} strokeWidth={1.5} strokeDasharray={dashed ? '4 3' : undefined} style={paint} />
       <Label {...{ text, size }} weight={640} color={props.ink ?? (hollow ? color : 'var(--on-strong)')} />
     </g>
   )

@@ -1,6 +1,7 @@
-import { crossPath } from '../../../base/space-time/arrows.ts'
 import type { Micros } from '../../../base/units.ts'
 import { Arrow } from '../figures/Arrow.tsx'
+import { Plate } from '../figures/Plate.tsx'
+import { Cross } from '../figures/Stroke.tsx'
 import type { Box } from '../geometry.ts'
 import { inset, middleOf } from '../scene/layout.ts'
 import { useLeastSize } from '../text/Label.tsx'
@@ -35,17 +36,12 @@ export function TimeLanes({ box, label, size = 0, ...chart }: TimeLanesProps) {
   return (
     <g className="time-lanes" role="group" aria-label={label}>
       <path className="time-grid" d={axis.ticks.map(across).join('')} />
-      {headings.map(({ swatch, box: { x, y, height } }) => (
-        <rect
-          key={`${x} ${y}`}
-          x={x - 22}
-          y={y + height / 2 - 7}
-          width={16}
-          height={14}
-          rx={4}
-          fill={swatch ?? 'none'}
-        />
-      ))}
+      {headings.map(
+        ({ swatch, box: { x, y, height } }) =>
+          swatch && (
+            <Plate key={`${x} ${y}`} x={x - 14} y={y + height / 2} width={16} height={14} rx={4} fill={swatch} />
+          ),
+      )}
       <Texts texts={[...headings, ...axis.labels]} />
       {[...moments.entries()].map(([i, one]) => (
         <Moment key={i} {...one} line={across(one.moment.at)} />
@@ -60,7 +56,7 @@ export function TimeLanes({ box, label, size = 0, ...chart }: TimeLanesProps) {
       {[...arrows.entries()].map(([i, { from, to, color, isLost, isUnderWay }]) => (
         <g key={i}>
           <Arrow {...{ from, to, color }} width={3} gap={isLost ? 9 : 1} dashed={isUnderWay} />
-          {isLost && <path className="time-lost" d={crossPath(to, 6)} />}
+          {isLost && <Cross {...to} className="time-lost" width={4} />}
         </g>
       ))}
       <Texts texts={[...arrows, ...moments].flatMap(({ texts }) => texts)} />

@@ -1,4 +1,6 @@
 import { type ComponentProps, useState } from 'react'
+import { pathThrough } from '../../../base/space-time/plane.ts'
+import { Stroke } from '../figures/Stroke.tsx'
 import { textWidth } from '../text/measure.ts'
 import { fitName } from '../text/fit-name.ts'
 import { ownName, who } from '../../../base/names.ts'
@@ -7,7 +9,7 @@ import { setInputs, useInputs } from '../../controls/row/inputs.ts'
 import { Person } from '../figures/Person.tsx'
 import { add, type Point } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
-import { boxOf, edgeOf, pathOf, type Spot, straight } from '../scene/layout.ts'
+import { boxOf, edgeOf, type Spot } from '../scene/layout.ts'
 import { useScene } from '../scene/scene-context.ts'
 import { useStage } from '../stage-context.ts'
 import { Label } from '../text/Label.tsx'
@@ -36,18 +38,8 @@ interface ClientProps extends Pick<ComponentProps<typeof Person>, 'mood' | 'faci
 export const CLIENT_WORDS = 44
 
 /** A person who makes requests. A click chooses them for the next one, and the line below changes whom they ask. */
-export function Client({
-  id,
-  name,
-  spot: own,
-  drop = 14,
-  asks: shown,
-  tries,
-  onAsk,
-  side,
-  isFixed,
-  ...look
-}: ClientProps) {
+export function Client(props: ClientProps) {
+  const { id, name, spot: own, drop = 14, asks: shown, tries, onAsk, side, isFixed, ...look } = props
   const { layout, room, dispatch } = useScene()
   const { clients } = useStage().geometry
   const isChosen = useInputs(({ client }) => client === id)
@@ -59,18 +51,12 @@ export function Client({
   // Own names can be long. Below a person who is not at an edge, there may be a neighbour.
   const edge = 2 * Math.min(feet.x, room.width - feet.x) - 8
   const most = edge > 200 ? 104 : edge
+  const label = `Write or read as ${name}`
   const hit = { width: Math.max(48, width), height: Math.max(48, height + drop) }
   return (
     <g data-client={id} data-asks={asks}>
       {side !== undefined && <Tether from={spot} to={layout.spots.get(asks ?? '')} side={side} />}
-      <Mark
-        id={id}
-        label={`Write or read as ${name}`}
-        className="client-figure"
-        at={feet}
-        selected={isChosen}
-        onPress={() => choose(id)}
-      >
+      <Mark {...{ id, label }} className="client-figure" at={feet} selected={isChosen} onPress={() => choose(id)}>
         <rect x={-hit.width / 2} y={drop - hit.height} {...hit} rx={14} />
         <ellipse rx={height * 0.27} ry={height * 0.055} />
         <Person who={name} size={height} {...look} />
@@ -102,13 +88,7 @@ function Tether({ from, to, side }: { from: Spot; to: Spot | undefined; side: nu
   const end = edgeOf(to, from, 12)
   return (
     <>
-      <path
-        className="wire"
-        data-dashed
-        data-state="on"
-        d={pathOf(straight(start, end))}
-        style={{ color: sideTint(side) }}
-      />
+      <Stroke d={pathThrough([start, end])} dash="3 7" opacity={0.6} color={sideTint(side)} />
       <circle cx={end.x} cy={end.y} r={5} style={{ fill: sideTint(side) }} />
     </>
   )
@@ -124,24 +104,15 @@ function Asks({ name, asks, tries, most, at, onAsk }: AsksProps) {
   const server = tries ?? asks
   const says = `${tries === undefined ? 'asks' : 'tries'} ${who(server)}`
   const isLong = ownName(server) !== undefined && textWidth(`${says} ▾`, 14) > most
+  const shown = isLong ? fitName(server, most - 12, 14) : says
+  const label = `${name} ${says}. Choose another server`
   const { servers } = useStage().geometry
   const [mark, setMark] = useState<SVGGElement | null>(null)
   return (
     <>
-      <Mark
-        id={`${name} asks`}
-        label={`${name} ${says}. Choose another server`}
-        className="client-asks"
-        at={at}
-        onPress={setMark}
-      >
+      <Mark id={`${name} asks`} {...{ label, at }} className="client-asks" onPress={setMark}>
         <rect x={-44} y={-11} width={88} height={24} rx={12} />
-        <Label
-          text={`${isLong ? fitName(server, most - 12, 14) : says} ▾`}
-          size={14}
-          weight={600}
-          color="var(--accent)"
-        />
+        <Label text={`${shown} ▾`} size={14} weight={600} color="var(--accent)" />
       </Mark>
       {mark && (
         <MarkMenu

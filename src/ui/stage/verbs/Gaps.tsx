@@ -59,11 +59,8 @@ export function Gaps({ gaps, sides, world, dispatch }: GapsProps) {
             label={`${isCut ? 'Heal the cut' : 'Cut'} between ${between}`}
             className={isCut ? 'cut-label' : 'verb scissors'}
             data={isCut ? healData(verbs) : { 'data-shown': isShown || undefined, 'data-picture': 'none' }}
-            onPress={(mark) => {
-              // After a click, Space plays.
-              if (!mark.matches(':focus-visible')) mark.blur()
-              return isCut ? heal(gap) : snip(gap)
-            }}
+            blurs
+            onPress={() => (isCut ? heal(gap) : snip(gap))}
             onPoint={(isPointed) => preview(isPointed && !isCut ? pairsOf(gap) : null)}
           >
             <title>{isCut ? 'Heal this cut' : 'Cut here'}</title>

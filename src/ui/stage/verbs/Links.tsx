@@ -38,25 +38,18 @@ const Network = memoByValue(function Network(network: Parameters<typeof linksToC
   }
   const { within } = divide(servers, network.cuts)
   const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b, ways: pairsAcross([[a], [b]]) })))
-  const openMenu = (ways: Link[]) => (mark: SVGGElement) => setMenu({ mark, ways })
+  const linkOf = (a: ProcessId, b: ProcessId): LinkProps => {
+    const ways = pairsAcross([[a], [b]])
+    return { a, b, onPress: () => toggle(ways), onMenu: (mark) => setMenu({ mark, ways }) }
+  }
   return (
     <>
       <Marks label="Links between the servers" ids={pairs.map(({ a, b }) => `${a} ${b}`)}>
         {pairs.map(({ a, b, ways }) => (
-          <Line
-            key={`${a} ${b}`}
-            {...{ a, b }}
-            isCut={isCut(ways)}
-            onPress={() => toggle(ways)}
-            onMenu={openMenu(ways)}
-          />
+          <Line key={`${a} ${b}`} {...linkOf(a, b)} isCut={isCut(ways)} />
         ))}
       </Marks>
-      {within.length <= MOST_LABELS &&
-        within.map(({ a, b }) => {
-          const ways = pairsAcross([[a], [b]])
-          return <CutLabel key={`${a} ${b}`} {...{ a, b }} onPress={() => toggle(ways)} onMenu={openMenu(ways)} />
-        })}
+      {within.length <= MOST_LABELS && within.map(({ a, b }) => <CutLabel key={`${a} ${b}`} {...linkOf(a, b)} />)}
       {menu && (
         <MarkMenu
           mark={menu.mark}
@@ -102,17 +95,7 @@ function Line(props: LinkProps & { isCut: boolean }) {
         onMenu(event.currentTarget.firstElementChild as SVGGElement)
       }}
     >
-      <Mark
-        id={`${a} ${b}`}
-        label={label}
-        className="scissors link-mark"
-        data={{ 'data-shown': true }}
-        onPress={(mark) => {
-          // After a click, Space plays.
-          if (!mark.matches(':focus-visible')) mark.blur()
-          onPress()
-        }}
-      >
+      <Mark id={`${a} ${b}`} {...{ label, onPress }} className="scissors link-mark" data={{ 'data-shown': true }} blurs>
         <title>{`${label}. Right-click for one direction`}</title>
         {line}
         <path className="link-hit" d={place.d} />
@@ -130,36 +113,28 @@ function CutLabel(props: LinkProps) {
   const place = usePlace(props)
   const isFree = use(VerbsContext)?.cut
   const names = `${who(a)}–${who(b)}`
-  const data = { 'data-picture': 'none' }
+  const button = { className: 'cut-label', data: { 'data-picture': 'none' } }
+  if (place === null) return null
   return (
-    place && (
-      <g className="heal-cross" transform={`translate(${place.x} ${place.y})`}>
-        <g className="cut-label" pointerEvents="none">
-          <circle r={12} />
-          <path d="M-4 -4 4 4M4 -4 -4 4" />
-        </g>
-        {isFree && (
-          <>
-            <Mark id={names} label={`Heal ${names}`} className="cut-label" {...{ data, onPress }}>
-              <rect x={-32} y={-14} width={74} height={28} rx={14} />
-              <text x={-6} y={5}>
-                Heal
-              </text>
-            </Mark>
-            <Mark
-              id={`${names} menu`}
-              label={`Directions of ${names}`}
-              className="cut-label"
-              data={data}
-              at={{ x: 28, y: 0 }}
-              onPress={onMenu}
-            >
-              <circle className="link-more" r={14} />
-              <path d="M-4 -2 0 2 4 -2" fill="none" />
-            </Mark>
-          </>
-        )}
+    <g className="heal-cross" transform={`translate(${place.x} ${place.y})`}>
+      <g className="cut-label" pointerEvents="none">
+        <circle r={12} />
+        <path d="M-4 -4 4 4M4 -4 -4 4" />
       </g>
-    )
+      {isFree && (
+        <>
+          <Mark {...button} id={names} label={`Heal ${names}`} onPress={onPress}>
+            <rect x={-32} y={-14} width={74} height={28} rx={14} />
+            <text x={-6} y={5}>
+              Heal
+            </text>
+          </Mark>
+          <Mark {...button} id={`${names} menu`} label={`Directions of ${names}`} at={{ x: 28, y: 0 }} onPress={onMenu}>
+            <circle className="link-more" r={14} />
+            <path d="M-4 -2 0 2 4 -2" fill="none" />
+          </Mark>
+        </>
+      )}
+    </g>
   )
 }

@@ -2,6 +2,7 @@ import { hueColor } from '../../hue.ts'
 import type { Box, Point } from '../geometry.ts'
 import { memoByValue } from '../memo-by-value.ts'
 import { fitText, type Wordings } from '../text/fit.ts'
+import { Plate } from '../figures/Plate.tsx'
 import { Label, useLeastSize } from '../text/Label.tsx'
 import { textWidth } from '../text/measure.ts'
 
@@ -63,12 +64,7 @@ export const SideBanner = memoByValue(function SideBanner({ box, tone, title, sa
   const rise = text !== '' && isStacked ? 9 : 0
   return (
     <g className="side-banner" data-tone={tone} pointerEvents="none">
-      <rect
-        {...box}
-        rx={Math.min(16, box.height / 2)}
-        strokeWidth={1.5}
-        style={{ fill: 'var(--panel)', stroke: color }}
-      />
+      <Plate box={box} rx={Math.min(16, box.height / 2)} stroke={color} strokeWidth={1.5} />
       {sign !== undefined && <SideSign side={sign} x={box.x + 19} y={y} />}
       <Label text={title} x={x - tail / 2} y={y - rise} width={room} weight={700} color={color} />
       <Label text={text} x={isStacked ? x : x + head / 2} y={y + rise} size={size} weight={500} color={color} />

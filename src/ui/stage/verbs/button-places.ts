@@ -35,8 +35,10 @@ export function placeButtons(stage: Element): void {
   breakWalls(stage)
 }
 
-const boxesIn = (stage: Element, selector: string): Box[] =>
-  [...stage.querySelectorAll(selector)].map((one) => one.getBoundingClientRect()).filter(({ width }) => width > 0)
+const boxesIn = (stage: Element, ...selectors: string[]): Box[] =>
+  [...stage.querySelectorAll(selectors.join())]
+    .map((one) => one.getBoundingClientRect())
+    .filter(({ width }) => width > 0)
 
 const gapTo = (at: Point, box: Box): number =>
   clearance(at, [{ ...middleOf(box), width: box.width, height: box.height }])
@@ -52,10 +54,7 @@ const isAstray = (at: Point, own: Box, all: readonly Box[]): boolean =>
 function placePowerButtons(stage: Element): void {
   const buttons = [...stage.querySelectorAll<SVGGElement>('.power:not([data-placed])')]
   if (buttons.length === 0) return
-  const taken = boxesIn(
-    stage,
-    `${TEXT}, ${OVER}, ${ARROW_ENDS}, .status-badge, .cut-label, .side-mark, .mark .verb-face`,
-  )
+  const taken = boxesIn(stage, TEXT, OVER, ARROW_ENDS, '.status-badge, .cut-label, .side-mark, .mark .verb-face')
   const servers = boxesIn(stage, '.server-hit')
   const middles = servers.map((box) => boxAround(middleOf(box), 4, 4))
   const room = stage.getBoundingClientRect()
@@ -94,10 +93,8 @@ function placePowerButtons(stage: Element): void {
 function placeLetters(stage: Element): void {
   const letters = [...stage.querySelectorAll<SVGGElement>('.side-mark')]
   if (letters.length === 0) return
-  const taken = boxesIn(
-    stage,
-    `${TEXT}:not(.side-mark *, .cut-between *), ${OVER}, .status-badge, [data-placed] .verb-face`,
-  )
+  const words = `${TEXT}:not(.side-mark *, .cut-between *)`
+  const taken = boxesIn(stage, words, OVER, '.status-badge, [data-placed] .verb-face')
   const tints = boxesIn(stage, '.side-tint')
   const room = stage.getBoundingClientRect()
   const moves = letters.map((letter, i) => {
@@ -163,11 +160,8 @@ function nudgeSigns(stage: Element): void {
   const heals = boxesIn(stage, '.cut-label rect')
   const arrows = boxesIn(stage, ARROW_ENDS)
   const moves = signs.map((sign) => {
-    const box = (
-      sign.querySelector('rect') ??
-      sign.querySelector('circle:not(.verb-hit)') ??
-      sign
-    ).getBoundingClientRect()
+    const shape = sign.querySelector('rect') ?? sign.querySelector('circle:not(.verb-hit)') ?? sign
+    const box = shape.getBoundingClientRect()
     const { a: scale = 1 } = sign.ownerSVGElement?.getScreenCTM() ?? {}
     const taken = [...words, ...(sign.matches('.message-cross') ? heals : sign.matches('.verb-plate') ? arrows : [])]
     const boxAt = (nudge: Point) => boxAround(add(middleOf(box), nudge, scale), box.width / 2, box.height / 2)
@@ -193,10 +187,8 @@ const wallsIn = (stage: Element) =>
 function breakWalls(stage: Element): void {
   const walls = wallsIn(stage)
   if (walls.length === 0) return
-  const taken = boxesIn(
-    stage,
-    `${TEXT}:not(.cut-label *), .before-walls, .side-banner, .bubble, .client-figure, .power[data-shown] .verb-face`,
-  )
+  const figures = '.before-walls, .side-banner, .bubble, .client-figure, .power[data-shown] .verb-face'
+  const taken = boxesIn(stage, `${TEXT}:not(.cut-label *)`, figures)
   for (const { wall, scale, points } of walls) {
     const pieces: Point[][] = [[]]
     for (const { at, onPage } of points) {

@@ -82,6 +82,7 @@ export function WorstCases(props: LabProps<GossipView>) {
 
 function Bar({ watcher, via, spans, total, box, size, longest }: Wait & { box: Box; size: number; longest: Micros }) {
   const scale = box.width / longest
+  const font = { size: size - 2, color: 'var(--on-strong)' }
   const text = `${watcher} ${via === null ? 'notices' : `could hear from ${via}`} after ${secondsText(total)}`
   return (
     <g transform={`translate(${box.x} ${box.y + box.height / 2 - size / 3})`}>
@@ -90,17 +91,7 @@ function Bar({ watcher, via, spans, total, box, size, longest }: Wait & { box: B
         const start = scale * sum(spans.slice(0, i), (span) => span[1])
         const bar = { x: start, y: 0, width: Math.max(0, scale * time - 2), height: size * 2 }
         const words = [`${kind} ${secondsText(time)}`, secondsText(time), '']
-        return (
-          <Plate
-            key={kind}
-            box={bar}
-            rx={6}
-            fill={COLORS[kind]}
-            text={words}
-            size={size - 2}
-            color="var(--on-strong)"
-          />
-        )
+        return <Plate key={kind} box={bar} rx={6} fill={COLORS[kind]} text={words} {...font} />
       })}
     </g>
   )

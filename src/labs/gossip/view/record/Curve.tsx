@@ -32,7 +32,7 @@ export const Curve = memoByValue(function Curve({ known, all, most, earlier, isR
         <path
           key={dash}
           d={path(counts.slice(0, compared)) ?? ''}
-          style={{ color }}
+          color={color}
           strokeDasharray={dash}
           opacity={0.85}
         />

@@ -1,4 +1,4 @@
-import { range } from 'd3-array'
+import { range } from 'd3'
 import { DataTable, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
 import { type Axis, xOfColumn } from './axis.ts'
 

@@ -89,6 +89,7 @@ export function Tellings(props: Props) {
   const most = Math.max(...all, ...earlier.flatMap(({ known }) => known))
   const head = { ...headRow(record, range(axis.early)), y: box.y + LINE / 2 }
   const lines = [head, ...rows.map((row, i) => ({ ...row, y: foot + 4 + LINE * (i + 0.5) }))]
+  const ceiling = foot - (tall * (all[0] ?? 0)) / most
   const tree = { ...plot, y: top, height: foot - tall - top - 6 }
   const total = layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'of'} ${all[0]}`
   return (
@@ -106,14 +107,7 @@ export function Tellings(props: Props) {
           />
         )}
         {tall > 0 && !isTiny && (
-          <Label
-            text={total}
-            className="note"
-            anchor="start"
-            x={box.x}
-            y={foot - (tall * (all[0] ?? 0)) / most + 2}
-            size={14}
-          />
+          <Label text={total} className="note" anchor="start" x={box.x} y={ceiling + 2} size={14} />
         )}
       </StagePart>
       <Numbers rows={lines} axis={axis} left={box.x} last={columns.length - 1} />

@@ -13,7 +13,7 @@ export function Crowd(props: PartProps) {
   const { view, world, layout, selected, inquiry } = props
   const { field, places, clients, ids } = layout
   const { scale, geometry } = useStage()
-  const spots = useMemo(
+  const dots = useMemo(
     () =>
       ids.map((id) => {
         const { x, y, r } = places.get(id) as Place
@@ -21,7 +21,7 @@ export function Crowd(props: PartProps) {
       }),
     [ids, places, field, scale],
   )
-  const [hovered, hovering] = useHovered(spots)
+  const [hovered, hovering] = useHovered(dots)
   const target = view.newcomer?.id ?? inquiry?.target
   const ringed = [...new Set([selected, target])].flatMap((id) => places.get(id ?? '') ?? [])
   const belief = litBelief(props)
@@ -42,13 +42,7 @@ export function Crowd(props: PartProps) {
   return (
     <>
       <div className="gossip-crowd" style={{ top: field.y, ...size, scale: 1 / scale, clipPath }} {...hovering}>
-        <DotField
-          {...props}
-          {...{ flights, flightColour }}
-          label={`${spots.length} servers`}
-          dots={spots}
-          looks={looks}
-        />
+        <DotField {...props} {...{ dots, looks, flights, flightColour }} label={`${dots.length} servers`} />
         <span className="visually-hidden" aria-live="polite">
           {selected !== null && describeServer(view, selected)}
         </span>

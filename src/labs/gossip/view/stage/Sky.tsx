@@ -59,21 +59,15 @@ function Count(props: PartProps & { box: Box }) {
   const { box } = props
   const { count, all, verb, what, colour } = tallyOf(props)
   const size = Math.min(box.height * 0.95, box.width / (all.length + 4))
-  const x = box.x + textWidth(countText(count).replaceAll(/\d/g, '0'), size, 700) + 6
+  const number = countText(count)
+  const x = box.x + textWidth(number.replaceAll(/\d/g, '0'), size, 700) + 6
   const width = box.x + box.width - x
   const { y } = middleOf(box)
   const line = { x, width, anchor: 'start' } as const
   const color = `var(${colour})`
   return (
     <g className="gossip-tally">
-      <Label
-        className="gossip-count"
-        text={countText(count)}
-        anchor="end"
-        x={x - 7}
-        {...{ y, size, color }}
-        weight={700}
-      />
+      <Label className="gossip-count" text={number} anchor="end" x={x - 7} {...{ y, size, color }} weight={700} />
       {box.height < 40 ? (
         <Label {...line} text={fitLine(`of ${all}${verb} ${what[0]}`, width, 15, 600)} y={y + 2} weight={600} />
       ) : (

@@ -66,18 +66,14 @@ function Band(props: BridgeProps & { pitch: number; age: Age; voters: readonly s
   const color = hueColor(hue)
   const left = Math.min(...xs) - pad
   const right = Math.max(...xs) + pad
+  const band = { x: left, y: 2, width: right - left, height: r * 2.6 }
   const name = age === 'New' && outgoing.length > 0 ? 'AND new' : age
   const own = places.flatMap(({ id, x }) =>
     users.some((one) => one.id === id) && (voters.includes(id) || users.length === 1) ? x : [],
   )
   return (
     <>
-      <Plate
-        box={{ x: left, y: 2, width: right - left, height: r * 2.6 }}
-        rx={r * 1.3}
-        fill={hueSoft(hue)}
-        stroke={color}
-      />
+      <Plate box={band} rx={r * 1.3} fill={hueSoft(hue)} stroke={color} />
       {places.map(({ id, x }) =>
         voters.includes(id) ? (
           <Tag key={id} text={who(id)} size={r} hollow={!reached.includes(id)} {...{ x, y, color }} />

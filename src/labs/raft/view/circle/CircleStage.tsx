@@ -60,13 +60,7 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
       {(layout, { narrow }) => (
         <>
           <Links world={world} />
-          <Servers
-            {...props}
-            layout={layout}
-            picture="circle"
-            isFree
-            tagOf={(one) => (isFast ? null : tagOf(one, world))}
-          />
+          <Servers {...props} layout={layout} picture="circle" isFree tagOf={(one) => !isFast && tagOf(one, world)} />
           <People {...props} layout={layout} />
           <RuleLine {...{ view, world }} x={14} y={15} anchor="start" width={layout.area.width - 20} size={14} />
           {layout.record && (

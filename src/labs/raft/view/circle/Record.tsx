@@ -85,17 +85,12 @@ export const Record = memo(function Record(props: Props) {
 
 function RowName({ server: { id, role, status }, cells }: { server: ServerView; cells: Box }) {
   const more = roomForNames(14)
+  const name = fitName(id, 20 + more, 14)
   const color = status === 'down' ? 'var(--dim)' : undefined
   return (
     <g aria-hidden="true" transform={`translate(${cells.x} ${cells.y + cells.height / 2})`}>
       {role === 'leader' && <Crown x={-39 - more} y={5} size={0.4} color="#eeb027" />}
-      <Label
-        text={fitName(id, 20 + more, 14)}
-        x={-16 - more / 2}
-        size={more > 0 ? 14 : 17}
-        weight={700}
-        color={color}
-      />
+      <Label text={name} x={-16 - more / 2} size={more > 0 ? 14 : 17} weight={700} color={color} />
     </g>
   )
 }

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sum } from 'd3'
 import { type Micros, ms, type ProcessId } from '../../../../kit/index.ts'
 import { arcOver, type Box, clamp, type Layout, type Room, type Spot, type Standing } from '../../../../ui/index.ts'
 

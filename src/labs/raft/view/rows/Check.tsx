@@ -25,12 +25,7 @@ export function Check({ server, view, world, cellsOf, columns }: Grid & Moment &
 export function Ring({ id, index, check, cellsOf, columns }: Grid & { id: string; index: number; check?: string }) {
   const { y = 0, height = 0 } = cellsOf(id) ?? {}
   if (!isInView(columns, index)) return null
-  return (
-    <rect
-      className="raft-compared"
-      data-check={check}
-      transform={`translate(${xOf(columns, index)} ${y + height / 2})`}
-      {...frameOf(cellWidth(columns) + 7, height + 7)}
-    />
-  )
+  const place = `translate(${xOf(columns, index)} ${y + height / 2})`
+  const frame = frameOf(cellWidth(columns) + 7, height + 7)
+  return <rect className="raft-compared" data-check={check} transform={place} {...frame} />
 }

@@ -95,6 +95,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
   const isSolid = isShaded && committed
   const color = isSolid ? hueInk(hue) : 'var(--ink)'
   const tint = isShaded ? hueSoft(hue) : `color-mix(in srgb, ${hueColor(hue)} 30%, var(--panel))`
+  const paint = { fill: isSolid ? hueColor(hue) : tint, stroke: hueColor(hue) }
   const indent = isSpelled ? 56 : 18
   const words = {
     text: wordingsOf(text, props),
@@ -105,12 +106,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
   return (
     <WhyMark {...mark}>
       <title>{mark.label}</title>
-      <rect
-        className="raft-cell"
-        {...frameOf(width, height)}
-        data-dashed={isShaded && !committed}
-        style={{ fill: isSolid ? hueColor(hue) : tint, stroke: hueColor(hue) }}
-      />
+      <rect className="raft-cell" {...frameOf(width, height)} data-dashed={isShaded && !committed} style={paint} />
       <Label
         text={hasSerial && isSpelled ? `${who(client)} #${serial}` : isSpelled ? `term ${term}` : String(term)}
         x={isBeside ? (indent + 2 - width) / 2 : 0}

@@ -61,19 +61,12 @@ export function Row(props: RowProps) {
   const [kind, remark] = useRemark(props)
   const boxes = layout.rows.get(server.id)
   if (boxes === undefined) return null
+  const name = fitName(server.id, boxes.id?.width ?? Infinity, layout.font)
   const cellsOf = (id: string) => layout.rows.get(id)?.cells
   const progress = view.servers.find(({ id }) => id === view.leader)?.followers.find(({ id }) => id === server.id)
   return (
     <g data-row={server.id}>
-      {boxes.id && (
-        <Label
-          text={fitName(server.id, boxes.id.width, layout.font)}
-          box={boxes.id}
-          anchor="start"
-          size={19}
-          weight={700}
-        />
-      )}
+      {boxes.id && <Label text={name} box={boxes.id} anchor="start" size={19} weight={700} />}
       <Name words={roleWords(server)} term={server.term} box={boxes.name} font={layout.font} />
       <g opacity={server.status === 'down' ? 0.6 : undefined}>
         <Entries {...{ server, view, columns, isFast }} box={boxes.cells} />
@@ -101,15 +94,11 @@ export function Row(props: RowProps) {
 
 export function Robot({ server, view, world, layout }: Omit<RowProps, 'columns' | 'isFast'>) {
   const { id, decided } = server
+  const text = layout.rows.get(id)?.id ? '' : who(id)
   const face = faceOf(server, decided?.type === 'mismatch')
   return (
     <Server id={id} label={describeServer(view, world, id)} data={dataOf(server, id === view.leader)}>
-      <Machine
-        {...{ id, face }}
-        {...leaderLook(server)}
-        size={layout.robot}
-        text={layout.rows.get(id)?.id ? '' : who(id)}
-      />
+      <Machine {...{ id, face, text }} {...leaderLook(server)} size={layout.robot} />
     </Server>
   )
 }

@@ -202,13 +202,15 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
 
 const Indexes = memoByValue(({ rows, x, y }: Point & { rows: LogRow[] }) => (
   <g aria-hidden="true" transform={`translate(0 ${y})`}>
-    {rows.map((row) => (
+    {rows.map(({ index, y: top, height }) => (
       <Label
-        key={row.index}
-        text={`${row.index}`}
+        key={index}
+        text={`${index}`}
         className="note"
-        box={{ ...row, x: 0, width: x }}
         anchor="end"
+        width={x}
+        x={x}
+        y={top + height / 2}
         size={14}
       />
     ))}
@@ -231,15 +233,11 @@ const Key = memoByValue(function Key({ pier, bands, hidden, hasTerms, isOpen }: 
   if (isOpen) return <Label text="All data" x={pier.width / 2} y={logs.y + 14} {...TITLE} />
   const top = logs.height >= 104 ? logs.y : pier.y + 2
   const pitch = Math.min(33, (data.y - top - 26) / 2)
+  const title = hidden > 0 ? [`Log (${hidden} earlier)`, 'Log'] : 'Log'
   const sample = { hue: 0, width: Math.min(112, pier.width - 6), height: pitch - 4 }
   return (
     <g transform={`translate(${pier.width / 2} 0)`} aria-hidden="true">
-      <Label
-        text={hidden > 0 ? [`Log (${hidden} earlier)`, 'Log'] : 'Log'}
-        width={pier.width - 16}
-        y={top + 14}
-        {...TITLE}
-      />
+      <Label text={title} width={pier.width - 16} y={top + 14} {...TITLE} />
       {pitch >= 20 &&
         ['committed', 'not sure yet'].map((text, i) => (
           <g key={text} transform={`translate(0 ${top + 28 + pitch * (i + 0.5)})`}>

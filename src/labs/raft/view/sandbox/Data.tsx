@@ -54,6 +54,7 @@ interface CardProps extends DataWords {
 const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width, isOpen }: CardProps) {
   const label = `${said ?? 'lost with its memory'}${lag === null ? '' : `, ${lag}`}`
   const action = isOpen ? `Back to the log of ${who(id)}` : `Show all data of ${who(id)}`
+  const toggle = () => setInputs({ record: isOpen ? 'logs' : 'data' })
   const box = { ...band, x: -width / 2, width, rx: 11 }
   const middle = band.y + band.height / 2
   const lines = isOpen ? [] : all
@@ -93,12 +94,7 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
           />
         ))}
       </g>
-      <Mark
-        id={id}
-        className="raft-opener"
-        label={action}
-        onPress={() => setInputs({ record: isOpen ? 'logs' : 'data' })}
-      >
+      <Mark id={id} className="raft-opener" label={action} onPress={toggle}>
         <title>{action}</title>
         <rect {...box} fill="transparent" />
       </Mark>

@@ -28,17 +28,14 @@ export function Refusal({ view, server, rows, grid }: Props) {
       {refused && (
         <g transform={`translate(2 ${refused.row.y + refused.row.height / 2 + 1}) rotate(-2)`}>
           <rect {...frame(refused.row.height)} style={{ fill: 'var(--panel)', stroke: hueColor(refused.entry.hue) }} />
-          <Label
-            text={wordsOf(refused.entry, width).map((one) => `✕ ${one}`)}
-            width={width - 4}
-            size={14}
-            weight={620}
-          />
+          <Label text={crossedWords(refused.entry, width)} width={width - 4} size={14} weight={620} />
         </g>
       )}
     </g>
   )
 }
 
-const wordsOf = ({ kind, text, term }: ServerView['recent'][number], width: number): string[] =>
-  hasCommand(kind) ? cellWords(entryText(text), kind === 'read', width) : [`term ${term}`, `t${term}`]
+function crossedWords({ kind, text, term }: ServerView['recent'][number], width: number): string[] {
+  const words = hasCommand(kind) ? cellWords(entryText(text), kind === 'read', width) : [`term ${term}`, `t${term}`]
+  return words.map((one) => `✕ ${one}`)
+}

@@ -13,7 +13,7 @@ interface Props extends LabProps<RaftView> {
   layout: RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }
   isFree: boolean
   /** The picture's own tag for a server. */
-  tagOf?(server: ServerView): Tag | null
+  tagOf?(server: ServerView): Tag | null | false
   picture: string
 }
 

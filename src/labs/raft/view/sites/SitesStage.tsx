@@ -22,11 +22,13 @@ import '../stage/tools.css'
 
 type Props = LabProps<RaftView> & { isFast: boolean }
 
+const silent = () => null
+
 /** The servers at their sites, beside their logs. */
 export function SitesStage(props: Props) {
   const { view, world, isFast, guide } = props
   // Distance is the subject, so an answer has its time in a story too.
-  const speeches = useSpeeches(fullWording(view, world, true))
+  const { speakerOf, speechOf } = useSpeeches(fullWording(view, world, true))
   const tagOf = (server: ServerView) => (guide === undefined ? lagOf(server, view, world) : null)
   return (
     <SiteMap
@@ -47,12 +49,7 @@ export function SitesStage(props: Props) {
       {(layout) => (
         <>
           <Servers {...props} layout={forRaft(layout)} picture="sites" tagOf={tagOf} isFree />
-          <SiteClients
-            {...{ world, layout }}
-            {...speeches}
-            clients={view.clients}
-            {...(isFast && { speechOf: () => null })}
-          />
+          <SiteClients {...{ world, layout, speakerOf }} clients={view.clients} speechOf={isFast ? silent : speechOf} />
         </>
       )}
     </SiteMap>

@@ -143,6 +143,7 @@ function Words(props: RaftMarkProps) {
   // Scissors or Heal stand between the words of two servers. Closer servers have them beside the second line only.
   const width = step - (props.hasHeal && step >= 102 ? 56 : wordsAt || step < 130 ? 2 : 36)
   const y = middleOfShelf(shelf) + font * 0.74
+  const second = { y: y - 1, width: wordsAt ? width : width - 4 }
   return (
     <g transform={`translate(${wordsAt?.x ?? 0} ${wordsAt ? wordsAt.y - shelf * 0.56 : size / 2})`}>
       {hasDots && <Tally {...votes} y={shelf * 0.76} r={Math.min(5.5, step / votes.of / 3.3)} color={color} />}
@@ -153,16 +154,7 @@ function Words(props: RaftMarkProps) {
         strong={role === 'leader' || votes !== null || status === 'down'}
       />
       {voters && <NamedTally votes={voters} {...{ y, width, color }} />}
-      {!voters && remark && (
-        <Label
-          text={remark.text}
-          color={remark.color}
-          y={y - 1}
-          width={wordsAt ? width : width - 4}
-          size={font}
-          weight={680}
-        />
-      )}
+      {!voters && remark && <Label text={remark.text} color={remark.color} {...second} size={font} weight={680} />}
     </g>
   )
 }

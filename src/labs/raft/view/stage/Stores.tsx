@@ -25,21 +25,14 @@ export function Stores({ servers, slots, boxAt }: Props) {
     const { id, status } = server
     const first = boxAt(id, 0)
     const last = boxAt(id, size)
+    const valuesOf = (name: string) => ({ value: valueAt(server, name), newest: valueAt(ahead, name) })
     const empty = status === 'down' ? ['memory lost', 'lost'] : pages === 0 && ['no data yet', '–']
     return (
       <g key={id} data-store={id} role="group" aria-label={`${who(id)}’s store`}>
         {empty ? (
           <Label className="note" text={empty} box={first} size={14} />
         ) : (
-          shown.map((name, slot) => (
-            <Pair
-              key={name}
-              name={name}
-              value={valueAt(server, name)}
-              newest={valueAt(ahead, name)}
-              box={boxAt(id, slot)}
-            />
-          ))
+          shown.map((name, slot) => <Pair key={name} name={name} {...valuesOf(name)} box={boxAt(id, slot)} />)
         )}
         {pages > 1 && !empty && (
           <Mark id={id} label={`Keys, page ${page + 1} of ${pages}. Next page`} onPress={() => setTurns(page + 1)}>

@@ -7,17 +7,14 @@ import type { RaftLayout } from '../stage/layout.ts'
 export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayout, 'spots' | 'sizes'> }) {
   const { view, playing, speed = 0, layout } = props
   const r = layout.sizes.size / 2
+  const corner = `translate(${r * 0.8 + 6} ${-r * 0.7})`
   const isSlow = !playing || speed <= 0.05
   return view.versions.map(({ id, number, trouble }) => {
     const spot = layout.spots.get(id)
     if (spot === undefined) return null
     return (
       <g key={id} transform={`translate(${spot.x} ${spot.y})`} pointerEvents="none">
-        <g
-          transform={`translate(${r * 0.8 + 6} ${-r * 0.7})`}
-          role="img"
-          aria-label={`${who(id)} runs version ${number}`}
-        >
+        <g transform={corner} role="img" aria-label={`${who(id)} runs version ${number}`}>
           <VersionBadge number={number} />
         </g>
         {isSlow && trouble !== null && r >= 36 && (
@@ -29,12 +26,7 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
 }
 
 /** Outlined for the first version, filled for later ones. */
-export const VersionBadge = ({ number }: { number: number }) => (
-  <Tag
-    text={`v${number}`}
-    width={32}
-    color="var(--ink)"
-    hollow={number === 1}
-    ink={number > 1 ? 'var(--panel)' : undefined}
-  />
-)
+export function VersionBadge({ number }: { number: number }) {
+  const look = number === 1 ? { hollow: true } : { ink: 'var(--panel)' }
+  return <Tag text={`v${number}`} width={32} color="var(--ink)" {...look} />
+}

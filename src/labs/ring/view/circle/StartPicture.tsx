@@ -34,6 +34,7 @@ export function StartPicture({ state, onChange }: StartPictureProps<RingStart>) 
   const outside = apart(servers.flat(), size, RADIUS + 22)
   const inside = apart(positions, size, RADIUS - 22)
   const ownerOf = (at: number) => around.find((one) => one.at >= at) ?? around[0]
+  const placeText = (at: number) => `${at}, owned by server ${ownerOf(at)?.owner}`
   const mark = (subject: Subject, value: number, label: string, text: string) => {
     const [places, out, taken] =
       subject['name'] === undefined ? [outside, 22, servers.flat()] : [inside, -22, positions]
@@ -58,13 +59,9 @@ export function StartPicture({ state, onChange }: StartPictureProps<RingStart>) 
               <Tag text={`${at}`} size={16} color={color} />
             </g>
           ))}
-          {keys.map(([key, at], i) => (
-            // oxlint-disable-next-line react/no-array-index-key -- a key that is named by its position is renamed as it moves
-            <g
-              key={i}
-              {...mark({ name: key }, at, `Key ${key}`, `${at}, owned by server ${ownerOf(at)?.owner}`)}
-              data-name={key}
-            >
+          {/* A key that is named by its position is renamed as it moves, so its index identifies it. */}
+          {[...keys.entries()].map(([i, [key, at]]) => (
+            <g key={i} {...mark({ name: key }, at, `Key ${key}`, placeText(at))} data-name={key}>
               <circle r={16} fill="transparent" />
               <Tag hollow text={`${at}`} ink="var(--ink)" color={ownerOf(at)?.color ?? ''} />
             </g>

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { sum } from 'd3'
 import { useEffect } from 'react'
 import { plural } from '../../../../kit/index.ts'
 import { type LabProps, Section } from '../../../../ui/index.ts'

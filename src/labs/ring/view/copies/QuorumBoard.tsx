@@ -1,4 +1,4 @@
-import { range } from 'd3-array'
+import { range } from 'd3'
 import { plural } from '../../../../kit/index.ts'
 import { type Box, Card, Label, type LabProps, Mark, useForbidden, usePicture, useShows } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'

@@ -15,6 +15,8 @@ const ROW = 56
 export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyView }) {
   const nodes = versionGraph(entry)
   const spots = spotsOf(nodes)
+  const labelOf = ({ version }: VersionNode) =>
+    view.lastWrite ? stampText(version) : ownVectorText(writeOf(entry, version))
   const title = `Versions of ${entry.key}`
   const width = Math.max(0, ...nodes.map(({ depth }) => depth)) * STEP + WIDTH + 4
   const height = Math.max(0, ...[...spots.values()].map(({ y }) => y)) + ROW
@@ -28,12 +30,7 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
             )),
           )}
           {nodes.map((node) => (
-            <Node
-              key={node.dot}
-              label={view.lastWrite ? stampText(node.version) : ownVectorText(writeOf(entry, node.version))}
-              node={node}
-              at={spots.get(node.dot) ?? { x: 0, y: 0 }}
-            />
+            <Node key={node.dot} node={node} label={labelOf(node)} at={spots.get(node.dot) ?? { x: 0, y: 0 }} />
           ))}
         </svg>
       )}

@@ -1,6 +1,6 @@
 import { type CSSProperties, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
-import { StageControls, useInputs, useIsOnStage } from '../../../../ui/index.ts'
+import { placed, StageControls, useInputs, useIsOnStage } from '../../../../ui/index.ts'
 import { overlapVerdictOf } from '../../view-model/table/quorums.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import type { Frame } from './frame.ts'
@@ -42,6 +42,7 @@ export function Settings({ frame: { kind, tools }, view, rows, isFree }: Props) 
   const isFolded = kind !== 'roomy'
   const isNarrow = kind === 'narrow'
   const hasMore = rows > 1 || isNarrow
+  const isHidden = !hasMore || (isFolded && !isOpen)
   const overlap = overlapVerdictOf(view)
   // A level's name is wider than a number, so there is no room for the sum of W and R.
   const letters = Math.max(view.levels.w.length, view.levels.r.length)
@@ -53,12 +54,7 @@ export function Settings({ frame: { kind, tools }, view, rows, isFree }: Props) 
   // Without W and R, only a warning is worth its room.
   const hasPromise = rows > 1 && letters === 0 && !(rare.includes('w') && ['single', 'certain'].includes(overlap))
   return (
-    <div
-      ref={root}
-      className="ring-tools"
-      data-kind={kind}
-      style={isNarrow ? undefined : { left: tools.x, top: tools.y, width: tools.width, height: tools.height }}
-    >
+    <div ref={root} className="ring-tools" data-kind={kind} style={isNarrow ? undefined : placed(tools)}>
       {!isNarrow && servers}
       {isFolded && hasMore && (
         <div className="stage-controls">
@@ -73,12 +69,7 @@ export function Settings({ frame: { kind, tools }, view, rows, isFree }: Props) 
           </button>
         </div>
       )}
-      <div
-        className="ring-quorum"
-        data-levels={letters > 0 || undefined}
-        style={levelWidth}
-        hidden={!hasMore || (isFolded && !isOpen)}
-      >
+      <div className="ring-quorum" data-levels={letters > 0 || undefined} style={levelWidth} hidden={isHidden}>
         {isNarrow && servers}
         <StageControls ids={usual('tokens')} direction="column" className="ring-tokens-slider" />
         <StageControls ids={usual('n', 'w', 'r')} />

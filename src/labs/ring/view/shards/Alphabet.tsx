@@ -1,6 +1,5 @@
-import { range } from 'd3-array'
 import { who } from '../../../../kit/index.ts'
-import { minIndex } from 'd3'
+import { minIndex, range } from 'd3'
 import { type Box, Label, slider, steps, Stroke, useForbidden } from '../../../../ui/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'

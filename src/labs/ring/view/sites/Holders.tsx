@@ -10,16 +10,11 @@ type Detail = SiteLayout['detail']
 /** The servers, each with its copy of the key on stage. */
 export function Holders({ subject, detail }: { subject: Subject; detail: Detail }) {
   const { view, chosen } = subject
+  const size = Math.max(NAMED, detail.size)
   return view.servers.map((server, i) => {
     const { cell, ...holder } = holderOf(subject, server.id)
     return (
-      <Robot
-        key={server.id}
-        {...{ view, server }}
-        {...holder}
-        size={Math.max(NAMED, detail.size)}
-        color={ownerColor(i)}
-      >
+      <Robot key={server.id} {...{ view, server }} {...holder} size={size} color={ownerColor(i)}>
         {chosen && cell && <Copy cell={cell} name={chosen.key} detail={detail} />}
       </Robot>
     )
