@@ -5,11 +5,14 @@ import type { Room, Standing } from './scene/layout.ts'
  * A scene's layout that depends on the view. `layOut` gets the room, then the `given` values, then the processes. The
  * values are plain data, and the stage is laid out again only if their contents change.
  */
-export function useLayout<Given extends unknown[], L>(
-  layOut: (room: Room, ...rest: [...NoInfer<Given>, processes: readonly Standing[]]) => L,
-  ...given: Given
-) {
+export function useLayout<
+  Given extends unknown[],
+  LayOut extends (room: Room, ...rest: [...Given, processes: readonly Standing[]]) => unknown,
+>(layOut: LayOut, ...given: Given) {
   const contents = JSON.stringify(given)
   // oxlint-disable-next-line react/exhaustive-deps -- `contents` stands for `given`
-  return useCallback((room: Room, all: readonly Standing[]) => layOut(room, ...given, all), [layOut, contents])
+  return useCallback(
+    (room: Room, all: readonly Standing[]) => layOut(room, ...given, all) as ReturnType<LayOut>,
+    [layOut, contents],
+  )
 }
