@@ -89,7 +89,7 @@ export { Mark, Marks } from './stage/Mark.tsx'
 export { memoByValue } from './stage/memo-by-value.ts'
 export { NextPaint } from './stage/NextPaint.tsx'
 export type { ColourName, DotLook } from './stage/paint-dots.ts'
-export { DiagramStage, Poster } from './stage/Poster.tsx'
+export { DiagramStage, Poster, type PosterProps } from './stage/Poster.tsx'
 export { StagePart, useAskedPart, useIsStaged, usePicture, useShows } from './stage/parts.tsx'
 export type { Look, LookOf } from './stage/scene/message-marks.ts'
 export {

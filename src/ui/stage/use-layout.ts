@@ -3,7 +3,8 @@ import type { Room, Standing } from './scene/layout.ts'
 
 /**
  * A scene's layout that depends on the view. `layOut` gets the room, then the `given` values, then the processes. The
- * values are plain data, and the stage is laid out again only if their contents change.
+ * values are plain data, and the stage is laid out again only if their contents change. Call it in a statement of its
+ * own: inside the scene's tag, TypeScript loses the layout's type.
  */
 export function useLayout<
   Given extends unknown[],

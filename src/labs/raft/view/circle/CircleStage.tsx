@@ -45,12 +45,13 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
   const top = rulesOf(view, world).length > 0 ? 20 : 0
   const hasNetwork = useIsOnStage(NETWORK) && isFree
   const isRepairing = !isFast && view.servers.some((server) => ofRepair(server, view))
+  const arrange = useLayout(layOut, ids, top, hasNetwork, isRepairing)
   return (
     <Scene
       {...props}
       label="The cluster as a circle"
       className="raft-stage raft-circle"
-      layout={useLayout(layOut, ids, top, hasNetwork, isRepairing)}
+      layout={arrange}
       least={least}
       island="none"
       message={(flight, layout) => messageOf(flight, view, world, layout)}

@@ -47,12 +47,13 @@ export function NetworkStage(props: LabProps<RaftView>) {
   const hasIntruder = useShows('intruder', false)
   const hasQueues = useShows('queues', false)
   const latencies = view.network.latencies.map((latency) => latency ?? USUAL)
+  const arrange = useLayout(layOutNetwork, latencies, hasMeter)
   return (
     <Scene
       {...props}
       label="The network"
       className="raft-stage"
-      layout={useLayout(layOutNetwork, latencies, hasMeter)}
+      layout={arrange}
       least={least}
       message={(flight, layout) =>
         hasQueues && flight.arrivesAt > at + QUEUED ? null : lookOf(flight, view, layout, hasIntruder)

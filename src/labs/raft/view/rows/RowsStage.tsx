@@ -45,12 +45,13 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree:
   const hasMarkers = [useShows('commit-index'), useShows('match-index'), useShows('next-index')].includes(true)
   const parts = { hasMarkers, hasNotes: useShows('notes'), hasSwitches: isFree }
   const columnsIn = ({ ruler }: RowsLayout) => columnsOf(view, ruler, chosen)
+  const arrange = useLayout(layOutRows, parts)
   return (
     <Scene
       {...props}
       label="The servers and their logs"
       className={`raft-stage raft-rows${showsMessages ? '' : ' raft-still'}`}
-      layout={useLayout(layOutRows, parts)}
+      layout={arrange}
       cuts="own"
       over={({ isWide }) => isFree && <Switches isNamed={isWide} />}
       least={() => ({ width: 320, height: 66 + 28 * view.servers.length, isRigid: true })}

@@ -49,12 +49,13 @@ export function SandboxStage(props: Props) {
   const order = bySides([...new Set([...(parts.isStaged ? [] : votersIn(view)), ...ids])], world)
   /** The view with its servers from left to right. */
   const row = { ...view, servers: view.servers.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)) }
+  const arrange = useLayout(bare ? layOutBare : layOutSandbox, order, { ...parts, spare })
   return (
     <Scene
       {...props}
       label="The cluster"
       className={`raft-stage raft-sandbox${spare % 1 ? ' raft-rising' : ''}`}
-      layout={useLayout(bare ? layOutBare : layOutSandbox, order, { ...parts, spare })}
+      layout={arrange}
       least={bare ? leastBare : leastRoom(order.length, parts, props)}
       message={(flight, layout) => (signs ? null : lookOf(flight, row, world, layout))}
       island="none"
