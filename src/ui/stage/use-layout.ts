@@ -11,9 +11,9 @@ export function useLayout<
   LayOut extends (room: Room, ...rest: [...Given, processes: readonly Standing[]]) => unknown,
 >(layOut: LayOut, ...given: Given) {
   const contents = JSON.stringify(given)
-  // oxlint-disable-next-line react/exhaustive-deps -- `contents` stands for `given`
   return useCallback(
     (room: Room, all: readonly Standing[]) => layOut(room, ...given, all) as ReturnType<LayOut>,
+    // oxlint-disable-next-line react/exhaustive-deps -- `contents` stands for `given`
     [layOut, contents],
   )
 }
