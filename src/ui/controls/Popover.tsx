@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useOutsidePress } from './Menu.tsx'
-import './popover.css'
+import './menu.css'
 
 const EDGE = 8
 
