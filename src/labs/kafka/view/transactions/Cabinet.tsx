@@ -14,6 +14,9 @@ export interface Pair {
   note?: string
 }
 
+/** Kafka promises nothing about pairs, so half of one is harm only if its transaction was aborted. */
+export const isHarmful = ({ aborted = [] }: Pair): boolean => aborted.length > 0
+
 /** A wall cabinet with a ledge for each pair of boots. */
 export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pairs: readonly Pair[] }) {
   const [frame, head] = box.height > 200 ? [9, 28] : [4, 22]
@@ -44,7 +47,9 @@ export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pa
   )
 }
 
-function Ledge({ colour, boots, aborted, outcome, note, box }: Pair & { box: Box }) {
+function Ledge({ box, ...pair }: Pair & { box: Box }) {
+  const { colour, boots, aborted, outcome, note } = pair
+  const color = outcome !== 'half' ? 'var(--ok)' : isHarmful(pair) ? 'var(--warn)' : 'var(--notice)'
   const hasWord = outcome !== null && box.width > 180
   const size = Math.min(box.height - 16, box.width * (box.width > 180 ? (hasWord ? 0.235 : 0.28) : 0.44))
   const x = hasWord ? box.x + size * 1.1 + 8 : middleOf(box).x
@@ -69,11 +74,10 @@ function Ledge({ colour, boots, aborted, outcome, note, box }: Pair & { box: Box
       </Presence>
       {hasWord && (
         <text
-          className="kafka-outcome end"
-          data-bad={(outcome === 'half' && note !== 'open') || undefined}
+          className="end"
           x={box.x + box.width - 7}
           y={y - 12}
-          style={{ fontSize: Math.max(14, size * 0.38) }}
+          style={{ fontSize: Math.max(14, size * 0.38), fontWeight: 680, fill: color }}
         >
           {outcome === 'half' ? 'only one' : outcome}
         </text>

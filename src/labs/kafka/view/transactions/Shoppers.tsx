@@ -4,7 +4,7 @@ import { shownCopy } from '../../view-model/chosen.ts'
 import { Clients, partyOf, type Shown } from '../parts/Clients.tsx'
 import { boardIn, isTall, Party, type PartyProps, type Speech } from '../parts/Party.tsx'
 import { isAbandoned, isShop, newestColour, shownColours, SIDES, storedValues } from '../../view-model/boots.ts'
-import { Cabinet, type Pair } from './Cabinet.tsx'
+import { Cabinet, isHarmful, type Pair } from './Cabinet.tsx'
 
 /** While all records are boots, the producer shows those not sent yet, and each consumer those that it has read. */
 export function Shoppers(shown: Shown) {
@@ -63,8 +63,9 @@ function orderOf(view: KafkaView, { isFenced }: ProducerView): Speech {
 }
 
 function commentOf(view: KafkaView, consumer: ConsumerView): Speech {
-  const { outcome, note } = received(view, consumer, newestColour(view))
-  if (outcome === 'half') return { mood: 'worried', says: 'Only one boot?', isBad: note !== 'open' }
+  const pair = received(view, consumer, newestColour(view))
+  const { outcome } = pair
+  if (outcome === 'half') return { mood: 'worried', says: 'Only one boot?', isBad: isHarmful(pair) }
   const cells = cellsOf(view, newestColour(view))
   const isAborted = cells.some(({ value }) =>
     cells.every((one) => one.value !== value || one.transaction === 'aborted'),
