@@ -1,5 +1,5 @@
 import type { KafkaView } from './view-types.ts'
-import { shownCopy } from './chosen.ts'
+import { shownCopy, topicOf } from './chosen.ts'
 
 /** A record such as `blue left` is drawn as a boot of that colour. Two of them are a pair. */
 export const PAINTS: Readonly<Record<string, string>> = {
@@ -30,7 +30,7 @@ const sentValues = (view: KafkaView): string[] => [
 /** Whether one producer sends nothing but boots, to two partitions. */
 export function isShop(view: KafkaView): boolean {
   const sent = sentValues(view)
-  const count = view.partitions.filter(({ isInternal }) => !isInternal).length
+  const count = topicOf(view).length
   return count === 2 && view.producers.length === 1 && sent.every(isBoot)
 }
 

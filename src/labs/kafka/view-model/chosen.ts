@@ -3,6 +3,10 @@ import type { CountdownView, KafkaView, PartitionView, ReplicaView, TrafficView 
 
 export const chosenPartition = (view: KafkaView): PartitionView => view.partitions[view.chosen] as PartitionView
 
+/** The partitions that clients write to and read from. */
+export const topicOf = ({ partitions }: KafkaView): PartitionView[] =>
+  partitions.filter(({ isInternal }) => !isInternal)
+
 export const replicaOn = ({ replicas }: PartitionView, broker: ProcessId | null): ReplicaView | undefined =>
   replicas.find((replica) => replica.broker === broker)
 

@@ -12,7 +12,7 @@ import {
   restartButton,
 } from '../../../kit/index.ts'
 import { ACKS, type KafkaConfig } from '../protocol/config.ts'
-import { chosenPartition } from './chosen.ts'
+import { chosenPartition, topicOf } from './chosen.ts'
 import { firstNameOf, nameOf } from './names.ts'
 import { nextRecord } from './next-record.ts'
 import { modeOf } from './stage-mode.ts'
@@ -48,10 +48,7 @@ function copies(view: KafkaView, { world, inputs }: ControlContext): Controls {
         disabled: links.length === 0 ? 'No follower copies from a leader' : null,
         commands: [{ type: 'cut', links }],
       },
-    {
-      ...crashButton(leader?.id ?? '', 'Crash leader'),
-      disabled: leader ? null : 'No leader is running',
-    },
+    { ...crashButton(leader?.id ?? '', 'Crash leader'), disabled: leader ? null : 'No leader is running' },
     down && restartButton(down.id, `Restart ${nameOf(down.id)}`),
     {
       type: 'select',
@@ -159,24 +156,20 @@ function commitSetting({ saves, transactions: isPossible }: KafkaConfig, mayBegi
 const BATCH = 5
 
 /** The partitions take turns. */
-function sendBatch({ producers: [producer], partitions }: KafkaView): ButtonControl {
-  const topic = partitions.filter(({ isInternal }) => !isInternal)
+function sendBatch(view: KafkaView): ButtonControl {
+  const [producer] = view.producers
+  const topic = topicOf(view)
   const sent = producer?.requests.at(-1)?.line ?? 0
-  return {
-    id: 'send-batch',
-    label: `Send ${BATCH} records`,
-    short: `Send ${BATCH}`,
-    commands: Array.from({ length: BATCH }, (_, i) => ({
-      type: 'invoke',
-      client: producer?.id ?? '',
-      operation: {
-        type: 'send',
-        key: null,
-        value: `m${sent + i + 1}`,
-        partition: topic[(sent + i) % topic.length]?.id,
-      },
-    })),
-  }
+  const commands = Array.from({ length: BATCH }, (_, i) => {
+    const operation = {
+      type: 'send',
+      key: null,
+      value: `m${sent + i + 1}`,
+      partition: topic[(sent + i) % topic.length]?.id,
+    }
+    return { type: 'invoke', client: producer?.id ?? '', operation } as const
+  })
+  return { id: 'send-batch', label: `Send ${BATCH} records`, short: `Send ${BATCH}`, commands }
 }
 
 /** Begin, Commit and Restart share a place, so that it keeps the focus. Only a restart helps a fenced producer. */

@@ -1,7 +1,7 @@
 import type { Send } from '../protocol/producer/state.ts'
 import type { KafkaView } from './view-types.ts'
 import { lostRecords } from './predict-crash.ts'
-import { chosenPartition } from './chosen.ts'
+import { chosenPartition, topicOf } from './chosen.ts'
 import { nextBoot } from './boots.ts'
 
 const SENTENCE = 'The quick brown fox jumps over the lazy dog and runs far away'.split(' ')
@@ -12,7 +12,7 @@ export function nextRecord(view: KafkaView): Send {
   const previous = last?.value ?? ''
   if (view.transactions !== null) {
     const value = nextBoot(view, previous)
-    const second = view.partitions.filter(({ isInternal }) => !isInternal)[1]?.id ?? 'p0'
+    const second = topicOf(view)[1]?.id ?? 'p0'
     return { type: 'send', key: null, value, partition: value.endsWith('left') ? 'p0' : second }
   }
   const [, stem = '', digits = ''] = /^(\D*)(\d*)$/.exec(previous) ?? []

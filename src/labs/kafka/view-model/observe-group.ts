@@ -14,7 +14,7 @@ export function withGroup(world: World<Kafka>, view: KafkaView, processed: Proce
   return {
     ...view,
     consumers: view.consumers.map((one) => asMember(world, one, group)),
-    groups: [{ ...viewGroup(world, coordinatorIn(world), group), processed }],
+    groups: [{ ...viewGroup(world, group), processed }],
   }
 }
 
@@ -36,11 +36,8 @@ function stateOf({ state, assigned }: Membership): ConsumerView['state'] {
   return state === 'syncing' ? 'joining' : state
 }
 
-function viewGroup(
-  world: World<Kafka>,
-  coordinator: ProcessId | null,
-  group: GroupState | null,
-): Omit<GroupView, 'processed'> {
+function viewGroup(world: World<Kafka>, group: GroupState | null): Omit<GroupView, 'processed'> {
+  const coordinator = coordinatorIn(world)
   const protocol = world.config.group === 'consumer' ? 'consumer' : 'classic'
   const members = (group?.members ?? []).map(({ id, owns, target }) => {
     return { id, owns, target: protocol === 'consumer' ? target : owns }

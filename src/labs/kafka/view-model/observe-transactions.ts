@@ -104,19 +104,8 @@ function withOutcomes(world: World<Kafka>, partition: PartitionView): PartitionV
 const viewWrites = ({ writes, name: transaction }: Transaction): RequestView[] =>
   writes.slice(-MAX_SHOWN).map(({ line, key, value, partition, offset, failure }) => {
     const state = offset === null ? (failure ?? 'sent') : 'ok'
-    return {
-      isPoem: false,
-      line,
-      key,
-      value,
-      partition,
-      offset,
-      acks: 'all',
-      state,
-      attempts: 1,
-      epoch: null,
-      transaction,
-    }
+    const usual = { isPoem: false, acks: 'all', attempts: 1, epoch: null } as const
+    return { ...usual, line, key, value, partition, offset, state, transaction }
   })
 
 function viewTransaction(client: ProcessId, transaction: Transaction): Omit<TransactionView, 'torn'> {

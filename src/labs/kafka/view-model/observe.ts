@@ -1,16 +1,8 @@
-import {
-  elapsed,
-  type Log,
-  processFields,
-  type ProcessId,
-  type Seen,
-  type Window,
-  type World,
-} from '../../../kit/index.ts'
+import { elapsed, processFields, type ProcessId, type Seen, type Window, type World } from '../../../kit/index.ts'
 import { processedIn } from '../checks/monitors/processed.ts'
 import { isTopicPartition, type Metadata, minInsyncOf, type PartitionState, UNKNOWN_YET } from '../protocol/cluster.ts'
 import { viewConsumer, viewProducer } from './observe-clients.ts'
-import { isSame, type LogRecord, type Offset, type PartitionId } from '../protocol/record.ts'
+import { isSame, type Offset, type PartitionId } from '../protocol/record.ts'
 import { recover } from '../protocol/broker/disk.ts'
 import { isWaitedFor } from '../protocol/broker/isr.ts'
 import type { BrokerState, Replica, StableBroker, StableReplica } from '../protocol/state.ts'
@@ -21,7 +13,9 @@ import { trafficIn } from './observe-traffic.ts'
 import { withTransactions } from './observe-transactions.ts'
 import { brokerState, metadataOf, replicaOf } from './world.ts'
 import type { Kafka } from '../types.ts'
-import type { CellView, FollowerView, KafkaView, PartitionView, ReplicaView } from './view-types.ts'
+import type { CellView, FollowerView, KafkaView, PartitionView } from './view-types.ts'
+
+type Copy = Replica | StableReplica | null
 
 const CELLS = 14
 const MAX_CELLS = 60
@@ -81,27 +75,22 @@ function viewPartition(world: World<Kafka>, state: PartitionState, window: Windo
       ...viewReplica(world, broker, id, held[i] ?? null),
       isInSync: isr.includes(broker),
       isEligible: elr.includes(broker),
-      cells: held[i] ? viewCells(held[i], best?.log ?? null, first, first + places) : [],
+      cells: held[i] ? viewCells(held[i], best, first, first + places) : [],
     })),
   }
 }
 
 /** A broker's copy. After a power failure, only the part that it will find when it restarts. */
-function survivorOf(world: World<Kafka>, broker: ProcessId, id: PartitionId): Replica | StableReplica | null {
+function survivorOf(world: World<Kafka>, broker: ProcessId, id: PartitionId): Copy {
   const replica = replicaOf(world, broker, id)
   if (replica === null || world.config.crash === 'process' || world.status(broker) !== 'down') return replica
   return (world.durable(broker) as StableBroker).clean ? replica : recover(replica, false)
 }
 
-const longest = (held: readonly (Replica | StableReplica | null)[]): Replica | StableReplica | null =>
+const longest = (held: readonly Copy[]): Copy =>
   held.reduce((best, one) => ((one?.log.length ?? -1) > (best?.log.length ?? -1) ? one : best), null)
 
-function viewReplica(
-  world: World<Kafka>,
-  broker: ProcessId,
-  id: PartitionId,
-  held: Replica | StableReplica | null,
-): Omit<ReplicaView, 'isInSync' | 'isEligible' | 'cells'> {
+function viewReplica(world: World<Kafka>, broker: ProcessId, id: PartitionId, held: Copy) {
   const self = brokerState(world, broker)
   const replica = self?.replicas.get(id)
   const written = replicaOf(world, broker, id)?.log
@@ -121,12 +110,7 @@ function viewReplica(
   }
 }
 
-function viewFollowers(
-  world: World<Kafka>,
-  self: BrokerState,
-  broker: ProcessId,
-  replica: Replica,
-): readonly FollowerView[] {
+function viewFollowers(world: World<Kafka>, self: BrokerState, broker: ProcessId, replica: Replica): FollowerView[] {
   const { leading, highWatermark, log } = replica
   if (leading === null) return []
   const now = elapsed(world.clock(broker), world.now)
@@ -139,16 +123,11 @@ function viewFollowers(
   })
 }
 
-function viewCells(
-  { log, flushed }: Replica | StableReplica,
-  best: Log<LogRecord> | null,
-  from: Offset,
-  to: Offset,
-): readonly CellView[] {
+function viewCells({ log, flushed }: NonNullable<Copy>, best: Copy, from: Offset, to: Offset): CellView[] {
   return log.slice(from, to).map((record, i) => {
     const { epoch, key, value, producer, line, sequence, marker = null } = record
     const offset = from + i
-    const other = best?.at(offset)
+    const other = best?.log.at(offset)
     return {
       offset,
       epoch,

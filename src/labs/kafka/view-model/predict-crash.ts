@@ -19,12 +19,10 @@ export function leaderAfter(
 }
 
 /** The other complete copies. A broker that crashed is not trusted when it restarts. */
-export const stillEligible = (
-  { controller }: KafkaView,
-  { isr, elr }: PartitionView,
-  crashed: ProcessId,
-): ProcessId[] =>
-  [...isr, ...elr].filter((id) => id !== crashed && controller.brokers.some((one) => one.id === id && !one.crashed))
+export const stillEligible = (view: KafkaView, { isr, elr }: PartitionView, crashed: ProcessId): ProcessId[] =>
+  [...isr, ...elr].filter(
+    (id) => id !== crashed && view.controller.brokers.some((one) => one.id === id && !one.crashed),
+  )
 
 /** Acknowledged records of any partition that are lost if this broker crashes and nothing more is copied. */
 export const endangered = (view: KafkaView, crashed: ProcessId, unclean: boolean): readonly ExposedView[] =>

@@ -1,10 +1,12 @@
 import { DataTable } from '../../../ui/index.ts'
-import type { GroupView, KafkaView, TransactionsView } from '../view-model/view-types.ts'
+import type { GroupView, KafkaView, PartitionView, TransactionsView } from '../view-model/view-types.ts'
 import { readersOf } from '../view-model/shares.ts'
 import { quoted } from './answers/quoted.ts'
+import { topicOf } from '../view-model/chosen.ts'
 
 /** Each partition with its reader, saved position and lag. */
 export function GroupTable({ view, group }: { view: KafkaView; group: GroupView }) {
+  const readerOf = (partition: PartitionView) => readersOf(view, partition).map(({ id }) => id)
   const savedOf = (id: string) => group.saved.find(({ partition }) => partition === id)?.offset
   return (
     <section aria-label="Group">
@@ -12,17 +14,10 @@ export function GroupTable({ view, group }: { view: KafkaView; group: GroupView 
         Group: {group.state}, generation {group.generation}
       </h3>
       <DataTable
-        rows={view.partitions.filter(({ isInternal }) => !isInternal)}
-        rowKey={({ id }) => id}
+        rows={topicOf(view)}
         columns={[
           { title: 'Partition', cell: ({ id }) => id },
-          {
-            title: 'Reader',
-            cell: (partition) =>
-              readersOf(view, partition)
-                .map(({ id }) => id)
-                .join(' ') || 'nobody',
-          },
+          { title: 'Reader', cell: (partition) => readerOf(partition).join(' ') || 'nobody' },
           { title: 'Committed offset', cell: ({ id }) => savedOf(id) ?? 'none' },
           { title: 'Lag', cell: ({ id, highWatermark }) => Math.max(0, highWatermark - (savedOf(id) ?? 0)) },
         ]}
@@ -33,13 +28,8 @@ export function GroupTable({ view, group }: { view: KafkaView; group: GroupView 
 }
 
 /** The coordinator's state, the clients' latest transactions, and the records that consumers got. */
-export function TransactionList({
-  view,
-  transactions: { ids, latest },
-}: {
-  view: KafkaView
-  transactions: TransactionsView
-}) {
+export function TransactionList({ view, transactions }: { view: KafkaView; transactions: TransactionsView }) {
+  const { ids, latest } = transactions
   return (
     <section aria-label="Transactions">
       {view.consumers.map(({ id, recent }) => (

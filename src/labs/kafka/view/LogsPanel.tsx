@@ -1,5 +1,5 @@
 import { DataTable, type LabProps } from '../../../ui/index.ts'
-import type { KafkaView, PartitionView, ProducerView, RequestView } from '../view-model/view-types.ts'
+import type { ExposedView, KafkaView, PartitionView, ProducerView, RequestView } from '../view-model/view-types.ts'
 import { lostRecords } from '../view-model/predict-crash.ts'
 import { GroupTable, TransactionList } from './Coordinators.tsx'
 import { showReplicas } from './selection.ts'
@@ -13,18 +13,11 @@ import './panel.css'
 export function LogsPanel(props: LabProps<KafkaView>) {
   const { view, setWindow } = props
   const lost = lostRecords(view)
+  const values = lost.map(({ value }) => value)
   return (
     <div className="kafka-panel">
       <Verdict {...props} />
-      {lost.length > 0 && (
-        <p className="kafka-lost">
-          Lost:{' '}
-          {quoted(
-            lost.map(({ value }) => value),
-            6,
-          )}
-        </p>
-      )}
+      {lost.length > 0 && <p className="kafka-lost">Lost: {quoted(values, 6)}</p>}
       {view.transactions !== null && <TransactionList view={view} transactions={view.transactions} />}
       {view.groups.map((group) => (
         <GroupTable key={group.id} view={view} group={group} />
@@ -33,11 +26,7 @@ export function LogsPanel(props: LabProps<KafkaView>) {
       <PartitionTable view={view} onChoose={(partition) => showReplicas(setWindow, partition)} />
       <ReplicaTable partition={chosenPartition(view)} />
       {view.producers.map((producer) => (
-        <Requests
-          key={producer.id}
-          producer={producer}
-          lost={new Set(lost.filter((one) => one.producer === producer.id).map(({ line }) => line))}
-        />
+        <Requests key={producer.id} {...{ producer, lost }} />
       ))}
     </div>
   )
@@ -48,7 +37,6 @@ function PartitionTable({ view, onChoose }: { view: KafkaView; onChoose(partitio
     <DataTable
       label="Partitions"
       rows={view.partitions}
-      rowKey={({ id }) => id}
       rowMarks={(row) => ({ 'data-selected': row === view.partitions[view.chosen] || undefined })}
       columns={[
         {
@@ -82,7 +70,6 @@ function ReplicaTable({ partition }: { partition: PartitionView }) {
     <DataTable
       label={`Replicas of ${partition.id}`}
       rows={partition.replicas}
-      rowKey={({ broker }) => broker}
       columns={[
         { title: `${partition.id} on`, cell: ({ broker }) => broker },
         { title: 'Epoch', cell: ({ leaderEpoch }) => (leaderEpoch < 0 ? 'unknown' : leaderEpoch) },
@@ -94,7 +81,8 @@ function ReplicaTable({ partition }: { partition: PartitionView }) {
   )
 }
 
-function Requests({ producer: { id, requests }, lost }: { producer: ProducerView; lost: ReadonlySet<number> }) {
+function Requests({ producer: { id, requests }, lost }: { producer: ProducerView; lost: readonly ExposedView[] }) {
+  const isLost = ({ line }: RequestView) => lost.some((one) => one.producer === id && one.line === line)
   return (
     <section aria-label={`Records of ${id}`}>
       <h3>Records sent by {id}</h3>
@@ -104,9 +92,9 @@ function Requests({ producer: { id, requests }, lost }: { producer: ProducerView
           .toSorted((a, b) => Number(a.isPoem) - Number(b.isPoem) || b.line - a.line)
           .slice(0, 12)
           .map((request) => (
-            <li key={request.line} data-state={lost.has(request.line) ? 'lost' : request.state}>
+            <li key={request.line} data-state={isLost(request) ? 'lost' : request.state}>
               <span>{request.value}</span>
-              <small>{lost.has(request.line) ? `lost (acks=${request.acks})` : stateText(request)}</small>
+              <small>{isLost(request) ? `lost (acks=${request.acks})` : stateText(request)}</small>
             </li>
           ))}
       </ol>

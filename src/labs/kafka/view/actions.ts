@@ -1,29 +1,24 @@
 import type { Command, LabTypes, ProcessId } from '../../../kit/index.ts'
 import type { Action, Offers } from '../../../ui/index.ts'
 import type { Action as KafkaAction } from '../types.ts'
-import type { ConsumerView, KafkaView, PartitionView } from '../view-model/view-types.ts'
+import type { BrokerView, ConsumerView, KafkaView, PartitionView } from '../view-model/view-types.ts'
 import { chosenPartition, replicaOn } from '../view-model/chosen.ts'
 
 /** The lab's own menu items for brokers, consumers and the controller. */
 export const kafkaActions: Offers<KafkaView> = (view, id) => {
   const broker = view.controller.brokers.find((one) => one.id === id)
   const consumer = view.consumers.find((one) => one.id === id)
-  if (broker !== undefined)
-    return [
-      [
-        handOver(view, chosenPartition(view), id),
-        {
-          id: 'stop',
-          label: 'Shut down cleanly: hand over first',
-          disabled:
-            broker.status === 'up' ? (broker.stopping ? 'it is being shut down' : null) : `${id} is ${broker.status}`,
-          command: act(id, { type: 'stop' }),
-        },
-      ],
-    ]
+  if (broker !== undefined) return [[handOver(view, chosenPartition(view), id), shutDown(broker)]]
   if (consumer !== undefined) return [consumerActions(consumer)]
   return id === view.controller.id ? [controllerActions(view)] : []
 }
+
+const shutDown = ({ id, status, stopping }: BrokerView): Action => ({
+  id: 'stop',
+  label: 'Shut down cleanly: hand over first',
+  disabled: status === 'up' ? (stopping ? 'it is being shut down' : null) : `${id} is ${status}`,
+  command: act(id, { type: 'stop' }),
+})
 
 function controllerActions({ controller: { id, status }, partitions }: KafkaView): Action[] {
   const offer = (name: string, label: string, action: KafkaAction, why: string | null): Action => ({
@@ -32,24 +27,16 @@ function controllerActions({ controller: { id, status }, partitions }: KafkaView
     disabled: status === 'up' ? why : `${id} is ${status}`,
     command: act(id, action),
   })
+  const elect = (election: 'preferred' | 'unclean') => ({ type: 'elect', election, partition: 'all' }) as const
   const mayReturn = partitions.some(
     ({ replicas: [first], leader }) => first?.isInSync === true && first.broker !== leader,
   )
-  const isOffline = partitions.some(({ leader }) => leader === null)
+  const noReturn = mayReturn ? null : 'no preferred replica waits to lead'
+  const noNeed = partitions.some(({ leader }) => leader === null) ? null : 'every partition has a leader'
   return [
     offer('addPartition', 'Add a partition', { type: 'addPartition' }, null),
-    offer(
-      'electPreferred',
-      'Elect preferred leaders',
-      { type: 'elect', election: 'preferred', partition: 'all' },
-      mayReturn ? null : 'no preferred replica waits to lead',
-    ),
-    offer(
-      'electUnclean',
-      'Force an unclean election',
-      { type: 'elect', election: 'unclean', partition: 'all' },
-      isOffline ? null : 'every partition has a leader',
-    ),
+    offer('electPreferred', 'Elect preferred leaders', elect('preferred'), noReturn),
+    offer('electUnclean', 'Force an unclean election', elect('unclean'), noNeed),
   ]
 }
 

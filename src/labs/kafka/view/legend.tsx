@@ -1,13 +1,11 @@
-import { Crown, Pill, type Sign } from '../../../ui/index.ts'
+import { Crown, Pill, type Sign, Stroke } from '../../../ui/index.ts'
 import { Flag } from './groups/Belts.tsx'
 import { Parcel, type ParcelLook } from './parts/Parcel.tsx'
 import { Goods } from './transactions/Boot.tsx'
 import { Cage } from './transactions/Cage.tsx'
 import './transactions/transactions.css'
 
-const record = (look: Partial<ParcelLook>) => (
-  <Parcel word="fox" hue={1} state="solid" width={48} height={32} {...look} />
-)
+const record = (look: Partial<ParcelLook>) => <Parcel word="fox" hue={1} width={48} height={32} {...look} />
 
 export const legend: readonly Sign[] = [
   { sign: <Crown y={10} color="#f0b429" />, says: 'The broker that leads the partition. Writes go to it.' },
@@ -22,11 +20,7 @@ export const legend: readonly Sign[] = [
   },
   { sign: record({ isInMemory: true }), says: 'Not on disk yet. A power failure would lose this copy.' },
   {
-    sign: (
-      <g className="kafka-watermark">
-        <path d="M-24 0H24" strokeWidth={7} />
-      </g>
-    ),
+    sign: <Stroke d="M-24 0H24" color="var(--teal)" width={7} />,
     says: 'The high watermark, across the in-sync replicas. Records below it are committed.',
   },
   {
@@ -34,7 +28,7 @@ export const legend: readonly Sign[] = [
     says: 'Records from the last stable offset on. A transaction is open there, and read_committed consumers wait.',
   },
   {
-    sign: <Goods word="abort" hue={null} state="marker" width={58} height={36} />,
+    sign: <Goods word="abort" state="marker" width={58} height={36} />,
     says: 'A marker that commits or aborts a transaction in this partition.',
   },
   {

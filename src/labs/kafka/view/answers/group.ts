@@ -1,59 +1,46 @@
 import { listOf, plural } from '../../../../kit/index.ts'
-import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
+import type { ConsumerView, GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { memberName, processOf } from '../../narration/member-name.ts'
 import { afterCrash, readersOf } from '../../view-model/shares.ts'
 import type { Answer } from './answer.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
+import { topicOf } from '../../view-model/chosen.ts'
 
 const it = (count: number): string => (count === 1 ? 'it' : 'them')
 
 /** Says what the selected consumer's crash would repeat or skip; without one, who reads what. */
-export function groupAnswer(
-  view: KafkaView,
-  group: GroupView,
-  selected: string | null,
-  { saves }: KafkaConfig,
-): Answer {
+export function groupAnswer(view: KafkaView, group: GroupView, selected: string | null, config: KafkaConfig): Answer {
   const consumer = view.consumers.find(({ id }) => id === selected)
   if (consumer === undefined || consumer.status !== 'up') return shareAnswer(view, group)
-  if (consumer.state === 'outside')
-    return {
-      question: `Why does ${consumer.id} read nothing?`,
-      text: `${consumer.id} is not in the group.`,
-      isBad: false,
-    }
-  const question = `If ${consumer.id} crashes now, is a record processed twice, or never?`
-  if (consumer.state === 'lost')
-    return {
-      question: `Why does ${consumer.id} read nothing?`,
-      text: `It is out of the group, and still works on ${plural(consumer.waiting, 'record')} of its last poll. It cannot save them; the next owner starts at the saved position.`,
-      isBad: true,
-    }
+  const { id, state, waiting } = consumer
+  if (state !== 'outside' && state !== 'lost')
+    return { question: `If ${id} crashes now, is a record processed twice, or never?`, ...riskOf(consumer, config) }
+  const text =
+    state === 'outside'
+      ? `${id} is not in the group.`
+      : `It is out of the group, and still works on ${plural(waiting, 'record')} of its last poll. It cannot save them; the next owner starts at the saved position.`
+  return { question: `Why does ${id} read nothing?`, text, isBad: state === 'lost' }
+}
+
+function riskOf(consumer: ConsumerView, { saves }: KafkaConfig): Omit<Answer, 'question'> {
   const { twice, never } = afterCrash(consumer)
   if (saves === 'transaction')
     return {
-      question,
       text: 'Each result counts once. Its output and position commit together; unfinished work is aborted and done again.',
       isBad: false,
     }
-  if (never > 0)
-    return {
-      question,
-      text: `Never: ${plural(never, 'record')}. ${consumer.id} has saved a position past ${it(never)} and has not processed ${it(never)} yet.`,
-      isBad: true,
-    }
-  if (twice > 0)
-    return {
-      question,
-      text: `Twice: ${plural(twice, 'record')}. ${consumer.id} has processed ${it(twice)} and not saved its position since, so the next reader gets ${it(twice)} again.`,
-      isBad: true,
-    }
-  return { question, text: 'Neither. Its saved position is exactly after the last record it processed.', isBad: false }
+  if (never + twice === 0)
+    return { text: 'Neither. Its saved position is exactly after the last record it processed.', isBad: false }
+  const text =
+    never > 0
+      ? `Never: ${plural(never, 'record')}. ${consumer.id} has saved a position past ${it(never)} and has not processed ${it(never)} yet.`
+      : `Twice: ${plural(twice, 'record')}. ${consumer.id} has processed ${it(twice)} and not saved its position since, so the next reader gets ${it(twice)} again.`
+  return { text, isBad: true }
 }
 
 function shareAnswer(view: KafkaView, { protocol, state, members }: GroupView): Answer {
   const question = 'Who reads what?'
-  const topic = view.partitions.filter(({ isInternal }) => !isInternal)
+  const topic = topicOf(view)
   const idle = topic.filter((partition) => readersOf(view, partition).length === 0)
   if (idle.length === 0) {
     const shared = topic.find((partition) => readersOf(view, partition).length > 1)

@@ -1,24 +1,15 @@
 import { range } from 'd3'
-import {
-  type LabProps,
-  Mark,
-  Marks,
-  memoByValue,
-  Move,
-  type Point,
-  type Size,
-  textWidth,
-} from '../../../../ui/index.ts'
+import { Label, type LabProps, Marks, memoByValue, Move, textWidth } from '../../../../ui/index.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
-import { Parcel, type ParcelLook } from '../parts/Parcel.tsx'
-import { showReplicas } from '../selection.ts'
+import { Parcel, type ParcelProps } from '../parts/Parcel.tsx'
 import { Conveyor, Front, Hatch } from './Conveyor.tsx'
 import type { Belt } from './group-layout.ts'
 import type { Shown } from './seats.ts'
-import { shareLabel, wordOn } from './shares.ts'
+import { wordOn } from './shares.ts'
 import type { Share } from '../../view-model/shares.ts'
+import { PartitionMark } from '../parts/PartitionMark.tsx'
 
 /** The records that wait in each partition. A press shows its replicas. */
 export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<LabProps<KafkaView>, 'setWindow'>) {
@@ -36,15 +27,12 @@ export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<L
         const { id, highWatermark: end } = partition
         const belt = layout.belts[i]
         if (belt === undefined) return null
-        const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
-        const label = shareLabel(share)
         // Processed records stay on the belt until the flag has passed them.
         const head = flagged.includes(share) ? Math.max(read - placesOn(belt) + 1, Math.min(read, saved)) : read
         const flag = Math.min(Math.max(0, saved - head), placesOn(belt) - 1)
         const isNamed = share === flagged[0] && !layout.narrow && (end === head || belt.size > 44)
         return (
-          <Mark key={id} id={id} label={label} onPress={open}>
-            <title>{`${label}. Show its replicas.`}</title>
+          <PartitionMark key={id} {...{ view, setWindow, share }}>
             <g className="kafka-queue" style={{ transform: `translateX(${belt.to - 4 + head * belt.pitch}px)` }}>
               {loadOf(view, share, belt, head).map((load) => (
                 <Load key={load.offset} {...load} />
@@ -58,7 +46,7 @@ export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<L
                 <Flag size={belt.size} name={!isNamed ? '' : world.workload ? 'packed so far' : 'committed offset'} />
               </Move>
             )}
-          </Mark>
+          </PartitionMark>
         )
       })}
     </Marks>
@@ -67,7 +55,7 @@ export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<L
 
 const placesOn = ({ from, to, pitch }: Belt): number => Math.floor((to - from - 4) / pitch)
 
-type LoadProps = ParcelLook & Point & Size & { offset: number }
+type LoadProps = ParcelProps & { offset: number }
 
 /** The records from the offset `head` on, as far as the hatch. Each has a fixed place on the moving belt. */
 function loadOf(view: KafkaView, { partition, readers: [reader], read }: Share, belt: Belt, head: number): LoadProps[] {
@@ -78,16 +66,14 @@ function loadOf(view: KafkaView, { partition, readers: [reader], read }: Share, 
     const parcel = { offset, word, x: -(offset + 0.5) * pitch, y: y - size / 2, width: pitch * 0.86, height: size }
     return offset < read && reader !== undefined
       ? { ...parcel, state: 'done', hue: consumerHue(reader) }
-      : { ...parcel, state: 'solid', hue: null, isUnsealed: true }
+      : { ...parcel, isUnsealed: true }
   })
 }
 
-const Load = memoByValue(function Load({ x, y, ...look }: LoadProps) {
+const Load = memoByValue(function Load(look: LoadProps) {
   return (
-    <g transform={`translate(${x} ${y})`}>
-      <g className="kafka-load">
-        <Parcel {...look} />
-      </g>
+    <g className="kafka-load">
+      <Parcel {...look} />
     </g>
   )
 })
@@ -101,9 +87,7 @@ export function Flag({ size, name = '' }: { size: number; name?: string }) {
   return (
     <g className="kafka-flag">
       <path d={`M0 0V${top}h${width}l${tip} ${height / 2}l${-tip} ${height / 2}H0`} />
-      <text className="end" x={-8} y={top + height / 2 + 5} style={{ fontSize: 14 }}>
-        {name}
-      </text>
+      <Label text={name} x={-8} y={top + height / 2} anchor="end" size={14} weight={640} />
     </g>
   )
 }

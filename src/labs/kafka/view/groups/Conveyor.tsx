@@ -1,8 +1,10 @@
 import { range } from 'd3'
-import { clamp, hueColor, memoByValue } from '../../../../ui/index.ts'
+import { clamp, hueColor, Label, memoByValue, Stroke } from '../../../../ui/index.ts'
 import { partitionName } from '../../view-model/names.ts'
 import type { Belt } from './group-layout.ts'
 import { BEHIND } from './shares.ts'
+
+const ROLLERS = 'rgb(255 255 255 / 35%)'
 
 /** A belt has the colour of its reader. */
 export const Conveyor = memoByValue(function Conveyor({ belt, hue }: { belt: Belt; hue: number | null }) {
@@ -17,11 +19,13 @@ export const Conveyor = memoByValue(function Conveyor({ belt, hue }: { belt: Bel
         style={{ color: hueColor(hue) }}
         d={`M${from} ${y}H${to - thick / 2}a1 1 0 0 1 0 ${thick}H${from}z`}
       />
-      <path className="kafka-rollers" d={arrows.join('')} strokeWidth={thick / 9} />
-      <path className="kafka-rollers" d={`M${to - thick / 2} ${y + thick / 2}h0`} strokeWidth={thick * 0.45} />
+      <Stroke d={arrows.join('')} color={ROLLERS} width={thick / 9} />
+      <Stroke d={`M${to - thick / 2} ${y + thick / 2}h0`} color={ROLLERS} width={thick * 0.45} />
     </>
   )
 })
+
+const INSIDE = { size: 16, weight: 680, color: 'light-dark(#10282b, #fffaf0)' }
 
 /** The part of the tower that a belt comes out of, with its name and the number of records that have no room outside. */
 export const Hatch = memoByValue(function Hatch(props: { id: string; belt: Belt; width: number; inside: number }) {
@@ -34,37 +38,26 @@ export const Hatch = memoByValue(function Hatch(props: { id: string; belt: Belt;
   const edge = isSmall ? 3 : width * 0.08
   return (
     <g transform={`translate(${from - width} ${y})`}>
-      {!isSmall && <rect className="kafka-belt" x={width - 8} y={-rise} width={18} height={rise + 4} rx={5} />}
+      {!isSmall && <rect fill="#465166" x={width - 8} y={-rise} width={18} height={rise + 4} rx={5} />}
       <rect className="kafka-hatch" x={edge} y={-rise} width={width - edge} height={rise + thick} />
       <g className="kafka-sign">
         <rect x={edge} y={middle - font * 0.9} width={width - 2 * edge} height={font * 1.8} rx={7} />
-        <text className="name mid" x={width / 2} y={middle + font * 0.35} style={{ fontSize: font }}>
-          {isSmall ? id : partitionName(id)}
-        </text>
+        <Label text={isSmall ? id : partitionName(id)} x={width / 2} y={middle} size={font} weight={700} />
       </g>
       {inside > 0 && !isSmall && size > 40 && (
-        <text className="kafka-inside mid" x={width / 2} y={middle + font * 0.9 + 19} style={{ fontSize: 16 }}>
-          {`+${inside} inside`}
-        </text>
+        <Label text={`+${inside} inside`} x={width / 2} y={middle + font * 0.9 + 13} {...INSIDE} />
       )}
     </g>
   )
 })
 
+const LONG_QUEUE = { color: '#ffd873', weight: 700, data: { 'data-long': true } }
+
 /** On the front of a belt: the number of waiting records. */
 export const Front = memoByValue(function Front(props: { belt: Belt; waiting: number; isPaused: boolean }) {
   const { belt, waiting, isPaused } = props
-  const font = Math.max(14, belt.thick * 0.64)
-  return (
-    <text
-      className="kafka-lag end"
-      data-paused={isPaused || undefined}
-      data-long={waiting >= BEHIND / 2 || undefined}
-      x={belt.to - belt.thick * 1.2}
-      y={belt.y + belt.thick / 2 + font * 0.35}
-      style={{ fontSize: font }}
-    >
-      {`${isPaused ? 'paused, ' : ''}${waiting} waiting`}
-    </text>
-  )
+  const text = `${isPaused ? 'paused, ' : ''}${waiting} waiting`
+  const place = { x: belt.to - belt.thick * 1.2, y: belt.y + belt.thick / 2, size: Math.max(14, belt.thick * 0.64) }
+  const look = waiting >= BEHIND / 2 ? LONG_QUEUE : { color: '#fffaf0', weight: 600 }
+  return <Label className="kafka-lag" text={text} anchor="end" {...place} {...look} />
 })

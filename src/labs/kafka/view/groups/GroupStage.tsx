@@ -1,14 +1,15 @@
-import { useCallback } from 'react'
 import { type Flying, ms } from '../../../../kit/index.ts'
 import {
   hueColor,
   type LabProps,
   type Look,
+  reversed,
   type Room,
   Scene,
   type Standing,
   straight,
   useIsStaged,
+  useLayout,
   usePicture,
 } from '../../../../ui/index.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
@@ -18,7 +19,6 @@ import { OffsetStage } from '../offsets/OffsetStage.tsx'
 import { Chips, chipSpots, hasServerFault } from '../parts/Chips.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { TABS_HEIGHT } from '../parts/rack-layout.ts'
-import { reversed } from '../parts/routes.ts'
 import { Signs, SIGNS_HEIGHT } from '../parts/Signs.tsx'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Belts } from './Belts.tsx'
@@ -31,6 +31,7 @@ import { sharesOf } from '../../view-model/shares.ts'
 import { groupSigns } from './signs.ts'
 import { Tubes } from './Tubes.tsx'
 import { ReaderStage } from '../readers/ReaderStage.tsx'
+import { topicOf } from '../../view-model/chosen.ts'
 import './groups.css'
 
 /** The newest records whose values the belts can show. */
@@ -42,7 +43,7 @@ export function GroupStage(props: LabProps<KafkaView>) {
   const { poem, workTime, partitions, producers } = world.config as KafkaConfig
   const picture = usePicture()
   const isSlow = !poem && workTime > 0 && producers === 1 && partitions <= 3 && world.workload === null
-  const { length } = view.partitions.filter(({ isInternal }) => !isInternal)
+  const { length } = topicOf(view)
   // A lesson's boards and the shelf of results take the room of the producer and the brokers.
   const isCloseUp = useIsStaged() || (length === 1 && view.groups[0]?.saves === 'transaction')
   if (length > 3 || picture === 'groups' || (picture !== 'offsets' && !isSlow)) return <BeltStage {...props} />
@@ -57,7 +58,7 @@ function BeltStage(props: LabProps<KafkaView>) {
   const { workTime } = world.config as KafkaConfig
   const count = shares.length
   const top = SIGNS_HEIGHT + (view.transactions === null ? 0 : TABS_HEIGHT)
-  const layout = useBelts(count, top, hasServerFault(world), group.coordinator)
+  const layout = useLayout(layOut, { count, top, hasChips: hasServerFault(world), coordinator: group.coordinator })
 
   return (
     <Scene
@@ -70,7 +71,7 @@ function BeltStage(props: LabProps<KafkaView>) {
           ? { width: 340, height: Math.max(420, top + 204 + count * 32) }
           : { width: 860, height: top + 132 + Math.max(5, count) * 34 }
       }
-      message={(flight, laid) => lookOf(view, flight, laid as GroupLayout)}
+      message={(flight, laid) => lookOf(view, flight, laid)}
       under={(laid) => <Hall layout={laid} />}
     >
       {(laid) => (
@@ -101,24 +102,16 @@ function BeltStage(props: LabProps<KafkaView>) {
   )
 }
 
-function useBelts(count: number, top: number, hasChips: boolean, coordinator: string | null) {
-  return useCallback(
-    (room: Room, all: readonly Standing[]): GroupLayout => {
-      if (!hasChips) return groupLayout(room, count, top)
-      const laid = groupLayout(room, count, top + (room.narrow ? 26 : 0))
-      const { x, y, size } = laid.coordinator
-      const line = { x: laid.aside, y: top + 32, width: room.width - laid.aside - 8 }
-      const spots = new Map(
-        chipSpots(
-          all.filter(({ id }) => id !== coordinator),
-          line,
-        ),
-      )
-      if (coordinator !== null) spots.set(coordinator, { x, y, width: size, height: size })
-      return { ...laid, spots, hasSideLetters: true }
-    },
-    [count, top, hasChips, coordinator],
-  )
+type Contents = { count: number; top: number; hasChips: boolean; coordinator: string | null }
+
+function layOut(room: Room, { count, top, hasChips, coordinator }: Contents, all: readonly Standing[]): GroupLayout {
+  if (!hasChips) return groupLayout(room, count, top)
+  const laid = groupLayout(room, count, top + (room.narrow ? 26 : 0))
+  const { x, y, size } = laid.coordinator
+  const others = all.filter(({ id }) => id !== coordinator)
+  const spots = new Map(chipSpots(others, { x: laid.aside, y: top + 32, width: room.width - laid.aside - 8 }))
+  if (coordinator !== null) spots.set(coordinator, { x, y, width: size, height: size })
+  return { ...laid, spots, hasSideLetters: true }
 }
 
 /** Only the messages between the members and the coordinator are shown. The tubes carry the records. */
@@ -127,10 +120,8 @@ function lookOf(view: KafkaView, { id, from, to }: Flying, layout: GroupLayout):
   if (type !== 'member' && type !== 'assignment') return null
   const member = type === 'member' ? from : to
   const y = layout.ground + 30 * layout.unit
-  const route = straight(
-    { x: layout.coordinator.x + Math.max(44, 84 * layout.unit), y },
-    { x: layout.rug.x + 40 * layout.unit, y },
-  )
+  const start = { x: layout.coordinator.x + Math.max(44, 84 * layout.unit), y }
+  const route = straight(start, { x: layout.rug.x + 40 * layout.unit, y })
   const color = hueColor(consumerHue(member))
   if (type === 'member') return { text: values[0], color, hollow: true, route: reversed(route) }
   return { text: values.length > 3 ? `read ${values.length}` : `read ${values.join(', ') || 'nothing'}`, color, route }

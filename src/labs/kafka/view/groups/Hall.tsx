@@ -1,30 +1,22 @@
 import { memo } from 'react'
-import { memoByValue } from '../../../../ui/index.ts'
+import { Label, memoByValue } from '../../../../ui/index.ts'
 import { Board } from '../parts/Board.tsx'
 import { Warehouse } from '../parts/Warehouse.tsx'
 import type { GroupLayout } from './group-layout.ts'
 
 /** The room, with the rug that the group stands on. */
 export const Hall = memo(function Hall({ layout }: { layout: GroupLayout }) {
-  const { width, height, floor, unit, narrow, tower, rug } = layout
+  const { unit, narrow, tower, rug } = layout
   const font = Math.max(14, 17 * unit)
   const slant = 8 * unit
+  const outline = `M${rug.x + slant} ${rug.y + 4}h${rug.width - 2 * slant}l${slant} ${rug.height - 8}H${rug.x}z`
+  const name = { y: rug.y + rug.height - font * 0.75, size: font, weight: 680, color: 'light-dark(#6d4a22, #e0c9a4)' }
   return (
     <>
-      <Warehouse {...{ width, height, floor, unit }} />
+      <Warehouse {...layout} />
       {narrow ? <rect className="kafka-hatch" {...tower} rx={8} /> : <Tower layout={layout} />}
-      <path
-        className="kafka-rug"
-        d={`M${rug.x + slant} ${rug.y + 4}h${rug.width - 2 * slant}l${slant} ${rug.height - 8}H${rug.x}z`}
-      />
-      <text
-        className="kafka-rug-name mid"
-        x={rug.x + rug.width / 2}
-        y={rug.y + rug.height - font * 0.4}
-        style={{ fontSize: font }}
-      >
-        Consumer group
-      </text>
+      <path className="kafka-rug" d={outline} />
+      <Label text="Consumer group" box={rug} {...name} />
     </>
   )
 })
@@ -43,14 +35,7 @@ function Tower({ layout: { tower, belts, ground, unit } }: { layout: GroupLayout
       />
       <rect className="kafka-hatch" {...tower} rx={r} />
       <path d={`M${x} ${base}h${width}V${ground - r}q0 ${r} ${-r} ${r}H${x + r}q${-r} 0 ${-r} ${-r}z`} opacity={0.28} />
-      <text
-        className="kafka-brand mid"
-        x={x + width / 2}
-        y={(base + ground) / 2 + 11 * unit}
-        style={{ fontSize: 32 * unit }}
-      >
-        Kafka
-      </text>
+      <Label text="Kafka" box={tower} y={(base + ground) / 2} size={32 * unit} weight={760} color="#fffaf0" />
     </>
   )
 }
@@ -61,16 +46,17 @@ export const Rates = memoByValue(function Rates(props: Record<'x' | 'unit' | 'ar
   const box = { x: x - 196 * unit, y: 44 * unit, width: 196 * unit, height: 132 }
   const packed = Math.round(Math.max(1, workers) * each)
   const scale = (box.width - 28) / Math.max(arrive, packed, 3 * each)
+  const chalk = { anchor: 'start', size: 16, weight: 600, color: '#f7f3e6' } as const
   const bar = (y: number, length: number, fill: string) => <rect {...{ y, fill }} width={length * scale} height={14} />
   return (
     <>
       <Board box={box} surface="slate" heading="Each second" lines={[]} />
-      <g className="kafka-rates" transform={`translate(${box.x + 14} ${box.y})`}>
-        <text y={49} style={{ fontSize: 16 }}>{`${arrive} parcels arrive`}</text>
+      <g transform={`translate(${box.x + 14} ${box.y})`}>
+        <Label {...chalk} text={`${arrive} parcels arrive`} y={43} />
         {bar(57, arrive, '#ff7b6b')}
         {bar(57, Math.min(arrive, packed), '#f7f3e6')}
         {bar(79, packed, '#8fdcb0')}
-        <text y={113} style={{ fontSize: 16 }}>{`${packed} can be packed`}</text>
+        <Label {...chalk} text={`${packed} can be packed`} y={107} />
       </g>
     </>
   )

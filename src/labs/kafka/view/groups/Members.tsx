@@ -6,6 +6,7 @@ import {
   bubbleBox,
   clamp,
   inset,
+  Label,
   memoByValue,
   type Mood,
   Person,
@@ -26,44 +27,38 @@ import { Side } from '../parts/Side.tsx'
 
 /** The consumers of the group, each behind a packing table. */
 export function Members(shown: Shown) {
-  const { view, world } = shown
   const seats = seatsOf(shown)
+  const lookOf = (one: ConsumerView) => ({ mood: speechOf(one, shown).mood, packed: clamp(one.processed - 1, 0, 3) })
+  return <Desks {...shown} seatOf={(id) => seats.get(id)} lookOf={lookOf} />
+}
+
+interface DesksProps extends Pick<Shown, 'view' | 'world'> {
+  seatOf(id: ProcessId): Seat | undefined
+  lookOf(consumer: ConsumerView): { mood: Mood; packed: number }
+}
+
+/** The consumers at their desks. Above a silent member is the rest of its session, and on each desk the side of a cut. */
+export function Desks({ view, world, seatOf, lookOf }: DesksProps) {
+  const members = seated(view).flatMap((one) => {
+    const { id, status } = one
+    const seat = seatOf(id)
+    return seat ? { id, status, label: describe(view, world, id), ...seat, ...lookOf(one) } : []
+  })
   return (
     <>
       <Presence>
-        {seated(view).map((one) => {
-          const { id, status } = one
-          const { mood } = speechOf(one, shown)
-          const label = describe(view, world, id)
-          return (
-            <Member
-              key={id}
-              {...{ id, status, mood, label }}
-              packed={clamp(one.processed - 1, 0, 3)}
-              {...(seats.get(id) as Seat)}
-            />
-          )
-        })}
+        {members.map((member) => (
+          <Member key={member.id} {...member} />
+        ))}
       </Presence>
-      <Troubles {...shown} seatOf={(id) => seats.get(id)} />
+      {members.map(({ id, x, y, size }) => (
+        <g key={id}>
+          <Timeout view={view} timer="expel" of={id} x={x} y={y - size * 1.12 - 34} text="session" />
+          <Side world={world} of={id} x={x - size * 0.17} y={y - size * 0.13} />
+        </g>
+      ))}
     </>
   )
-}
-
-/** Above a silent member, the rest of its session. On each desk, the side of a cut. */
-export function Troubles(props: Pick<Shown, 'view' | 'world'> & { seatOf(id: ProcessId): Seat | undefined }) {
-  const { view, world, seatOf } = props
-  return seated(view).map(({ id }) => {
-    const seat = seatOf(id)
-    if (seat === undefined) return null
-    const { x, y, size } = seat
-    return (
-      <g key={id}>
-        <Timeout view={view} timer="expel" of={id} x={x} y={y - size * 1.12 - 34} text="session" />
-        <Side world={world} of={id} x={x - size * 0.17} y={y - size * 0.13} />
-      </g>
-    )
-  })
 }
 
 /** The members' words, above their heads and between the tubes. In a crowd, only the last one speaks. */
@@ -82,10 +77,8 @@ export function Speeches(shown: Shown) {
   })
 }
 
-function speechOf(
-  { id, status, state, recent }: ConsumerView,
-  { view, group, shares }: Shown,
-): { says: string; mood: Mood } {
+function speechOf(consumer: ConsumerView, { view, group, shares }: Shown): { says: string; mood: Mood } {
+  const { id, status, state, recent } = consumer
   if (status !== 'up') return { says: '', mood: 'worried' }
   if (state === 'lost') return { says: 'I was expelled.', mood: 'worried' }
   const own = shares.filter(({ readers }) => readers.includes(id))
@@ -100,9 +93,9 @@ function speechOf(
   return { says: done.length === 0 ? '' : `Done: ${done.join(' ').slice(-26)}`, mood: waiting === 0 ? 'happy' : 'calm' }
 }
 
-export const Member = memoByValue(function Member(
-  props: Seat & { id: ProcessId; status: Status; label: string; mood: Mood; packed: number },
-) {
+type MemberProps = Seat & { id: ProcessId; status: Status; label: string; mood: Mood; packed: number }
+
+export const Member = memoByValue(function Member(props: MemberProps) {
   const { id, status, label, x, y, size, mood, packed } = props
   const hue = status === 'down' ? null : consumerHue(id)
   const font = Math.max(14, size * 0.125)
@@ -113,9 +106,7 @@ export const Member = memoByValue(function Member(
         <g transform={`translate(${size * 0.17} ${size / 2})`}>
           <Person {...{ size, mood, hue }} y={-size * 0.04} who={id} facing="left" />
           <Table {...{ size, hue, packed }} />
-          <text className="name mid" x={-size * 0.17} y={size * 0.04 + font * 1.3} style={{ fontSize: font }}>
-            {firstNameOf(id)}
-          </text>
+          <Label text={firstNameOf(id)} x={-size * 0.17} y={size * 0.04 + font * 0.95} size={font} weight={700} />
           <StatusBadge x={size * 0.2} y={-size * 0.6} />
         </g>
       </Server>

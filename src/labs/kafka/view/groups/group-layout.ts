@@ -68,9 +68,8 @@ export function groupLayout(room: Room, partitions: number, top: number): GroupL
 
 function beltIn(box: Box, narrow: boolean, unit: number): Belt {
   const thick = clamp(box.height * 0.22, 18, 28)
-  const size = Math.round(
-    clamp((box.height - thick) * (box.height > 70 ? 0.62 : 0.8), 14, narrow ? 32 : 46 * Math.max(1, unit)),
-  )
+  const largest = narrow ? 32 : 46 * Math.max(1, unit)
+  const size = Math.round(clamp((box.height - thick) * (box.height > 70 ? 0.62 : 0.8), 14, largest))
   const length = box.width - (narrow ? 6 : 14)
   const pitch = Math.floor(length / Math.floor(length / Math.max(narrow ? 33 : 40, size * 1.08)))
   return { from: box.x, to: box.x + box.width, y: Math.round(box.y + box.height - thick), thick, size, pitch }
@@ -88,15 +87,17 @@ export function seatAt({ rug, figure, ground }: GroupLayout, index: number, coun
   const pitch = Math.min(figure * 1.06, (rug.width - figure * 0.14) / count)
   const size = Math.min(figure, pitch * 1.04)
   const x = rug.x + rug.width / 2 + (index - (count - 1) / 2) * pitch
+  return deskAt(x, ground, size, index)
+}
+
+/** The seat behind a desk whose middle is at `x`. */
+export function deskAt(x: number, ground: number, size: number, index: number): Seat {
   return { x: x + size * 0.17, y: ground, size, drop: { x: x - size * 0.26, y: ground - size * 0.32 }, index }
 }
 
 /** The corners of the tube from a belt to a seat. In a narrow room it runs round the belts below. */
-export function tubeOf(
-  { narrow, belts }: GroupLayout,
-  { to, y, size }: Belt,
-  { drop, index, size: figure }: Seat,
-): Point[] {
+export function tubeOf({ narrow, belts }: GroupLayout, { to, y, size }: Belt, seat: Seat): Point[] {
+  const { drop, index, size: figure } = seat
   const start = { x: to + 4, y: y - size * 0.46 }
   const end = { x: drop.x, y: drop.y - figure * 0.31 }
   if (!narrow) return [start, { x: end.x, y: start.y }, end]

@@ -31,9 +31,6 @@ export const earlyUndoOf = ({ recent }: Pick<ConsumerView, 'recent'>): ReadView 
 /** The member that reads a partition or is to get it. */
 export const holderOf = ({ readers, next }: Share): ProcessId | null => readers[0] ?? next
 
-export const shareLabel = ({ partition: { id, highWatermark: end }, readers, saved }: Share): string =>
-  `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
-
 /** The consumers on the stage: members, those that are joining, and crashed ones, which can be restarted. */
 export const seated = ({ consumers }: KafkaView): readonly ConsumerView[] =>
   consumers.filter(({ state, status }) => state !== 'outside' || status === 'down')

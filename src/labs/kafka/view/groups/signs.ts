@@ -9,21 +9,14 @@ const COMMITS: Readonly<Record<GroupView['saves'], readonly string[]>> = {
 }
 
 /** The setting that a picture is about, and what has gone wrong. A crash makes the commits matter in every picture. */
-export function groupSigns(
-  { protocol, saves, processed }: GroupView,
-  about: 'commit' | 'rebalance',
-  hasMany = true,
-): SignText[] {
-  const counts = Object.entries({ twice: processed.twice, never: processed.never }).filter(([, count]) => count > 0)
-  const wrong = counts.map(
-    ([word, count]): SignText => ({
-      text: [
-        `⚠\uFE0E ${count} ${word === 'never' ? 'never processed' : 'processed twice'}`,
-        `⚠\uFE0E ${count} ${word}`,
-      ],
-      tone: 'allowed',
-    }),
-  )
+export function groupSigns(group: GroupView, about: 'commit' | 'rebalance', hasMany = true): SignText[] {
+  const { protocol, saves, processed } = group
+  const warning = (count: number, ...wordings: string[]): SignText[] =>
+    count > 0 ? [{ text: wordings.map((words) => `⚠\uFE0E ${count} ${words}`), tone: 'allowed' }] : []
+  const wrong = [
+    ...warning(processed.twice, 'processed twice', 'twice'),
+    ...warning(processed.never, 'never processed', 'never'),
+  ]
   const commit = { text: COMMITS[saves].slice(wrong.length > 0 ? 0 : 1) }
   const rebalance = { text: [protocol === 'classic' ? 'Eager rebalance' : 'Incremental rebalance'] }
   const isAboutCommits = about === 'commit' || wrong.length > 0

@@ -1,5 +1,4 @@
-import { useCallback } from 'react'
-import { Label, type LabProps, Move, type Room, Scene, StagePart, Table } from '../../../../ui/index.ts'
+import { Label, type LabProps, Scene, StagePart, Table, useLayout } from '../../../../ui/index.ts'
 import { isBoot } from '../../view-model/boots.ts'
 import { chosenPartition, shownCopy } from '../../view-model/chosen.ts'
 import { partitionName, wordOf } from '../../view-model/names.ts'
@@ -11,7 +10,7 @@ import { Warehouse } from '../parts/Warehouse.tsx'
 import { Goods } from '../transactions/Boot.tsx'
 import { Cage } from '../transactions/Cage.tsx'
 import { offsetLayout, type Shelf } from './offset-layout.ts'
-import { Flag, Plank, Stamp } from './PartitionShelf.tsx'
+import { Flag, Plank, ShelfName, Stamp } from './PartitionShelf.tsx'
 import { decisionTable } from './rule-table.ts'
 import './offsets.css'
 import '../groups/groups.css'
@@ -25,10 +24,7 @@ export function LogStage(props: LabProps<KafkaView>) {
   const table = view.transactions && decisionTable(view)
   const consumers = view.consumers.length
   const rows = table ? table.rows.length + 1 : 0
-  const layout = useCallback(
-    (room: Room) => offsetLayout(room, { partitions: 1, consumers, top: 0, rows, places: 4 }),
-    [consumers, rows],
-  )
+  const layout = useLayout(offsetLayout, { partitions: 1, consumers, top: 0, rows, places: 4 })
   return (
     <Scene
       {...props}
@@ -37,7 +33,7 @@ export function LogStage(props: LabProps<KafkaView>) {
       {...{ layout, least }}
       cuts="none"
       message={() => null}
-      under={({ width, height, floor, unit }) => <Warehouse {...{ width, height, floor, unit }} />}
+      under={(laid) => <Warehouse {...laid} />}
     >
       {({ shelves: [shelf], desks, slate }) => (
         <>
@@ -46,10 +42,7 @@ export function LogStage(props: LabProps<KafkaView>) {
           {shelf && <Records view={view} shelf={shelf} />}
           {view.consumers.map(({ id, status, processed }, i) => {
             const seat = desks[i]
-            const look = {
-              mood: processed > 0 ? 'happy' : 'calm',
-              packed: Math.min(processed, 3),
-            } as const
+            const look = { mood: processed > 0 ? 'happy' : 'calm', packed: Math.min(processed, 3) } as const
             return seat && <Member key={id} {...{ id, status }} {...look} {...seat} label={describe(view, world, id)} />
           })}
         </>
@@ -59,7 +52,7 @@ export function LogStage(props: LabProps<KafkaView>) {
 }
 
 function Records({ view, shelf }: { view: KafkaView; shelf: Shelf }) {
-  const { box, x, y, places, pitch, size } = shelf
+  const { x, places, pitch, size } = shelf
   const partition = chosenPartition(view)
   const { id } = partition
   const cells = shownCopy(partition)?.cells.slice(-places) ?? []
@@ -72,15 +65,7 @@ function Records({ view, shelf }: { view: KafkaView; shelf: Shelf }) {
   return (
     <>
       <Plank shelf={shelf} first={first} color="var(--grey)" ink="var(--on-strong)" />
-      <Label
-        text={[partitionName(id), id]}
-        x={box.x}
-        y={y - 14}
-        anchor="start"
-        width={x - box.x - 6}
-        size={17}
-        weight={680}
-      />
+      <ShelfName shelf={shelf} name={[partitionName(id), id]} />
       {cells.map((cell, i) => (
         <Entry
           key={cell.offset}
@@ -93,11 +78,9 @@ function Records({ view, shelf }: { view: KafkaView; shelf: Shelf }) {
       ))}
       {stable !== undefined && (
         <StagePart name="stable">
-          <Move x={x + Math.max(0, stable - first) * pitch} y={y}>
-            <g className="kafka-stable">
-              <Flag text={`last stable offset: ${stable}`} above={size + 4} room={(places - stable + first) * pitch} />
-            </g>
-          </Move>
+          <g className="kafka-stable">
+            <Flag shelf={shelf} place={stable - first} text={`last stable offset: ${stable}`} above={size + 4} />
+          </g>
         </StagePart>
       )}
     </>
@@ -114,27 +97,17 @@ function Entry(props: { cell: CellView; began: CellView; readers: readonly strin
   const owner = isBoot(began.value) ? `for ${began.value.split(' ')[0]}` : 'marker'
   const note = marker ? owner : isOpen ? 'pending' : isAborted ? 'aborted' : isStuck ? 'stuck' : ''
   const state = marker ? 'marker' : isAborted ? 'aborted' : 'solid'
+  const look = { word: marker ?? wordOf(value), state, isUnsealed: readers.length === 0 } as const
   const label = `${offset}: ${marker ?? value} ${note}, read by ${readers.join(' and ') || 'nobody'}`
   return (
     <g transform={`translate(${x} ${y})`} role="img" aria-label={label}>
-      <g transform={`translate(0 ${-size / 2})`}>
-        <Goods
-          word={marker ?? wordOf(value)}
-          hue={null}
-          state={state}
-          isUnsealed={readers.length === 0}
-          width={pitch * 0.76}
-          height={size}
-        />
-      </g>
+      <Goods {...look} y={-size / 2} width={pitch * 0.76} height={size} />
       {isOpen && (
         <Cage box={{ x: -pitch * 0.37, y: 2 - size, width: pitch * 0.7, height: size - 6 }} way={1} isLocked />
       )}
       {readers.length === 0 && <Label text={note} y={plank + 18} width={pitch - 12} size={21} weight={700} />}
       {readers.map((id, i) => (
-        <g key={id} transform={`translate(0 ${plank + 17 + i * 25})`}>
-          <Stamp id={id} width={64} />
-        </g>
+        <Stamp key={id} id={id} x={0} y={plank + 17 + i * 25} width={64} />
       ))}
     </g>
   )

@@ -1,33 +1,28 @@
-import { useCallback } from 'react'
 import {
   type LabProps,
   Marks,
-  Presence,
-  type Room,
   Scene,
-  type Standing,
   Table,
   useIsFreePlay,
+  useLayout,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
-import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
-import { describe } from '../describe.ts'
-import { Member, Troubles } from '../groups/Members.tsx'
-import { earlyUndoOf, fencedOf, seated } from '../groups/shares.ts'
+import type { ConsumerView, GroupView, KafkaView } from '../../view-model/view-types.ts'
+import { earlyUndoOf, fencedOf } from '../groups/shares.ts'
 import { sharesOf } from '../../view-model/shares.ts'
-import type { Shown } from '../groups/seats.ts'
 import { groupSigns } from '../groups/signs.ts'
-import { Chips, CHIPS_HEIGHT, chipSpots, hasServerFault } from '../parts/Chips.tsx'
+import { Chips, hasServerFault } from '../parts/Chips.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { TABS_HEIGHT } from '../parts/rack-layout.ts'
 import { Signs, SIGNS_HEIGHT } from '../parts/Signs.tsx'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Warehouse } from '../parts/Warehouse.tsx'
-import { type OffsetLayout, offsetLayout } from './offset-layout.ts'
+import { offsetLayout } from './offset-layout.ts'
 import { PartitionShelf } from './PartitionShelf.tsx'
 import { ResultShelf } from './ResultShelf.tsx'
 import { useRuleTable } from './rule-table.ts'
+import { Desks } from '../groups/Members.tsx'
 import './offsets.css'
 
 /** The newest records whose values the shelves can show. */
@@ -45,20 +40,20 @@ export function OffsetStage(props: LabProps<KafkaView>) {
   const table = useRuleTable(view, group, shares)
   const results =
     group.saves === 'transaction' && shares.length === 1 ? view.partitions.find(({ id }) => id === 'out') : undefined
-  const { layout, least, hasTabs } = useShelves(
-    props,
-    shares.length + Number(results !== undefined),
-    table ? table.rows.length + 1 : 0,
-  )
+  const shelves = shares.length + Number(results !== undefined)
+  const { layout, least, hasTabs } = useShelves(props, shelves, table ? table.rows.length + 1 : 0)
+  const lookOf = (one: ConsumerView) => {
+    const isWorried = one.status !== 'up' || earlyUndoOf(one) || fencedOf(view, one.id)
+    return { mood: isWorried ? 'worried' : 'calm', packed: 0 } as const
+  }
   return (
     <Scene
       {...props}
       label="The records of the consumer group"
       className="kafka"
-      layout={layout}
-      least={least}
+      {...{ layout, least }}
       message={() => null}
-      under={({ width, height, floor, unit }) => <Warehouse {...{ width, height, floor, unit }} />}
+      under={(laid) => <Warehouse {...laid} />}
     >
       {(laid) => (
         <>
@@ -73,32 +68,14 @@ export function OffsetStage(props: LabProps<KafkaView>) {
             })}
           </Marks>
           {results && laid.shelves[1] && <ResultShelf partition={results} view={view} shelf={laid.shelves[1]} />}
-          <Desks {...{ view, world }} desks={laid.desks} />
+          <Desks
+            {...{ view, world, lookOf }}
+            seatOf={(id) => laid.desks[view.consumers.findIndex((one) => one.id === id)]}
+          />
           <Chips view={view} world={world} />
         </>
       )}
     </Scene>
-  )
-}
-
-/** Each consumer keeps its desk. */
-function Desks({ desks, ...shown }: Pick<Shown, 'view' | 'world'> & Pick<OffsetLayout, 'desks'>) {
-  const { view, world } = shown
-  const seatOf = (id: string) => desks[view.consumers.findIndex((one) => one.id === id)]
-  return (
-    <>
-      <Presence>
-        {seated(view).map((one) => {
-          const { id, status } = one
-          const seat = seatOf(id)
-          const mood = status !== 'up' || earlyUndoOf(one) || fencedOf(view, id) ? 'worried' : 'calm'
-          return (
-            seat && <Member key={id} {...{ id, status, mood }} packed={0} {...seat} label={describe(view, world, id)} />
-          )
-        })}
-      </Presence>
-      <Troubles {...shown} seatOf={seatOf} />
-    </>
   )
 }
 
@@ -109,16 +86,14 @@ function useShelves({ view, world }: LabProps<KafkaView>, partitions: number, ro
   const hasTabs = !isLesson && view.transactions !== null
   const consumers = view.consumers.length
   const top = SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT - 8 : 0)
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) => ({
-      ...offsetLayout(room, { partitions, consumers, top, rows, hasChips, places: isLesson ? 6 : undefined }),
-      spots: new Map(
-        hasChips ? chipSpots(all, { x: 8, y: room.height - CHIPS_HEIGHT / 2, width: room.width - 16 }) : [],
-      ),
-      hasSideLetters: true,
-    }),
-    [partitions, consumers, top, rows, hasChips, isLesson],
-  )
+  const layout = useLayout(offsetLayout, {
+    partitions,
+    consumers,
+    top,
+    rows,
+    hasChips,
+    places: isLesson ? 6 : undefined,
+  })
   const least = (narrow: boolean) => ({
     width: narrow ? 340 : 860,
     height: top + partitions * 92 + (narrow ? 160 + rows * 14 : 24),

@@ -6,22 +6,24 @@ import {
   hueInk,
   Label,
   type LabProps,
-  Mark,
   memoByValue,
   Move,
+  Plate,
+  type Point,
   StagePart,
   textWidth,
   useShows,
+  type Wordings,
 } from '../../../../ui/index.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import { firstNameOf, partitionName, wordOf } from '../../view-model/names.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
-import { earlyUndoOf, shareLabel } from '../groups/shares.ts'
+import { earlyUndoOf } from '../groups/shares.ts'
 import type { Share } from '../../view-model/shares.ts'
 import { Parcel } from '../parts/Parcel.tsx'
-import { showReplicas } from '../selection.ts'
 import type { Shelf } from './offset-layout.ts'
+import { PartitionMark } from '../parts/PartitionMark.tsx'
 
 interface ShelfProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
   group: GroupView
@@ -33,35 +35,23 @@ interface ShelfProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
 export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfProps) {
   const { partition, readers, read, saved } = share
   const { id, highWatermark: end } = partition
-  const { box, x, y, places, pitch, size } = shelf
+  const { places, size } = shelf
   const first = Math.max(0, Math.min(end - places, Math.min(read, saved) - 1))
   const reader = view.consumers.find((one) => one.id === readers[0])
   const polled = reader?.readings.find((one) => one.partition === id)?.position ?? read
-  const color = reader === undefined ? 'var(--scene-wood)' : hueColor(consumerHue(reader.id))
-  const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
-  const label = shareLabel(share)
-  const name = { x: box.x, anchor: 'start', width: x - box.x - 6 } as const
+  const look = plankLook(reader?.id)
   const more = end - first - places
-  const below = y + shelf.plank + 14
+  const note = reader ? (more > 0 ? `${more} more` : `${firstNameOf(reader.id)} reads`) : 'no reader'
   return (
-    <Mark id={id} label={label} onPress={open}>
-      <title>{`${label}. Show its replicas.`}</title>
-      <Batch shelf={shelf} from={Math.max(0, read - first)} to={Math.min(places, polled - first)} color={color} />
-      <Plank {...{ shelf, first, color }} ink={reader ? hueInk(consumerHue(reader.id)) : 'var(--ink)'} />
-      <Label {...name} text={[partitionName(id), id]} y={y - 14} size={17} weight={680} />
-      <Label
-        {...name}
-        text={[reader ? (more > 0 ? `${more} more` : `${firstNameOf(reader.id)} reads`) : 'no reader', '']}
-        y={below}
-        size={14}
-      />
+    <PartitionMark {...{ view, setWindow, share }}>
+      <Batch shelf={shelf} from={Math.max(0, read - first)} to={Math.min(places, polled - first)} color={look.color} />
+      <Plank {...{ shelf, first }} {...look} />
+      <ShelfName shelf={shelf} name={[partitionName(id), id]} note={[note, '']} />
       <Records {...{ view, group, share, shelf, first, end }} />
       <StagePart name="bookmark">
-        <Move x={x + clamp(saved - first, 0, places) * pitch} y={y}>
-          <Flag text={`committed: ${saved}`} above={size} room={(places - saved + first) * pitch} />
-        </Move>
+        <Flag shelf={shelf} place={saved - first} text={`committed: ${saved}`} above={size} />
       </StagePart>
-    </Mark>
+    </PartitionMark>
   )
 }
 
@@ -92,6 +82,25 @@ export function Records(props: Omit<ShelfProps, 'setWindow'> & { first: number; 
   })
 }
 
+/** A plank has the colour of its reader. */
+export const plankLook = (reader: ProcessId | null | undefined) =>
+  reader
+    ? { color: hueColor(consumerHue(reader)), ink: hueInk(consumerHue(reader)) }
+    : { color: 'var(--scene-wood)', ink: 'var(--ink)' }
+
+type NameProps = { shelf: Shelf; name: Wordings; size?: number; note?: Wordings; color?: string | undefined }
+
+/** The words left of the first place: a name above the plank, and a note in its own `color` below it. */
+export function ShelfName({ shelf: { box, x, y, plank }, name, size = 17, note = '', color }: NameProps) {
+  const place = { x: box.x, anchor: 'start', width: x - box.x - 4 } as const
+  return (
+    <>
+      <Label {...place} text={name} y={y - 14} size={size} weight={680} />
+      <Label {...place} text={note} y={y + plank + 14} size={14} color={color} />
+    </>
+  )
+}
+
 /** A thick plank carries the offset of each place. */
 export function Plank({ shelf, first, color, ink }: { shelf: Shelf; first: number; color: string; ink: string }) {
   const { box, x, y, places, pitch, plank } = shelf
@@ -111,26 +120,25 @@ export function Plank({ shelf, first, color, ink }: { shelf: Shelf; first: numbe
 /** A frame around the places that the reader has polled and not finished. */
 function Batch({ shelf, from, to, color }: { shelf: Shelf; from: number; to: number; color: string }) {
   const { x, y, pitch, size } = shelf
-  const box = {
-    x: x + from * pitch + 2,
-    y: y - size * 1.06 - 3,
-    width: (to - from) * pitch - 4,
-    height: size * 1.06 + 8,
-  }
-  return to > from && <rect className="kafka-polled" {...box} rx={6} stroke={color} />
+  const height = size * 1.06 + 8
+  const box = { x: x + from * pitch + 2, y: y + 5 - height, width: (to - from) * pitch - 4, height }
+  return to > from && <rect {...box} rx={6} fill="none" stroke={color} strokeWidth={2.5} strokeDasharray="7 5" />
 }
 
-/** Marks an offset. It clears records of the height `above`, and turns left if it lacks `room` on the right. */
-export function Flag({ text, above, room }: { text: string; above: number; room: number }) {
+/** Marks the beginning of a place. It clears records of the height `above`, and turns left if it lacks room on the right. */
+export function Flag({ shelf, place, text, above }: { shelf: Shelf; place: number; text: string; above: number }) {
+  const { x, y, places, pitch } = shelf
   const [size, height] = above > 80 ? [19, above + 42] : [14, above + 28]
   const length = textWidth(text, size, 640) + 12
   const half = size * 0.65
-  const way = room + (above > 80 ? 20 : -16) < length ? -1 : 1
+  const way = (places - place) * pitch + (above > 80 ? 20 : -16) < length ? -1 : 1
   return (
-    <g className="kafka-flag">
-      <path d={`M0 0V${-height}h${length * way}l${7 * way} ${half}l${-7 * way} ${half}H0`} />
-      <Label text={text} x={(length * way) / 2} y={half - height} size={size} weight={640} />
-    </g>
+    <Move x={x + clamp(place, 0, places) * pitch} y={y}>
+      <g className="kafka-flag">
+        <path d={`M0 0V${-height}h${length * way}l${7 * way} ${half}l${-7 * way} ${half}H0`} />
+        <Label text={text} x={(length * way) / 2} y={half - height} size={size} weight={640} />
+      </g>
+    </Move>
   )
 }
 
@@ -159,50 +167,26 @@ const Record = memoByValue(function Record(props: RecordProps) {
   const stamps = by?.slice(-2) ?? []
   const stamp = Math.min(64, (pitch - 2) / (isTall ? 1 : stamps.length))
   const work = holder !== null && isNext ? 'now →' : null
-  const note = isTall || stamps.length === 0 ? (verdict ?? work) : null
+  const note = isTall || stamps.length === 0 ? (verdict ?? work ?? '') : ''
+  const state = verdict ? 'lost' : isCommitted ? 'solid' : 'open'
+  const color = verdict ? 'var(--warn)' : hueColor(consumerHue(holder ?? ''))
+  /** Stamps and the note stand one below the other, or else side by side. */
+  const placeOf = (i: number) =>
+    isTall ? { x: 0, y: 38 + i * 24 } : { x: (i - (stamps.length - 1) / 2) * stamp, y: plank + 15 }
   return (
     <g transform={`translate(${x} ${y})`} className="kafka-handled" data-verdict={verdict ?? undefined}>
-      <g transform={`translate(0 ${-size / 2})`}>
-        <Parcel
-          word={word}
-          hue={null}
-          state={verdict ? 'lost' : isCommitted ? 'solid' : 'open'}
-          isUnsealed={stamps.length === 0}
-          width={pitch * 0.82}
-          height={size}
-        />
-      </g>
+      <Parcel {...{ word, state }} isUnsealed={stamps.length === 0} y={-size / 2} width={pitch * 0.82} height={size} />
       {hasKey && <Label text={[`key: ${recordKey}`, recordKey]} y={-size - 20} width={pitch - 4} size={16} />}
       {[...stamps.entries()].map(([i, id]) => (
-        <g
-          key={i}
-          transform={
-            isTall ? `translate(0 ${38 + i * 24})` : `translate(${(i - (stamps.length - 1) / 2) * stamp} ${plank + 15})`
-          }
-        >
-          <Stamp id={id} width={stamp} />
-        </g>
+        <Stamp key={i} id={id} {...placeOf(i)} width={stamp} />
       ))}
-      {note !== null && (
-        <Label
-          text={note}
-          y={isTall ? 37 + stamps.length * 24 : plank + 15}
-          size={pitch > 60 ? 17 : 14}
-          weight={700}
-          color={verdict ? 'var(--warn)' : hueColor(consumerHue(holder ?? ''))}
-        />
-      )}
+      <Label text={note} y={placeOf(stamps.length).y} size={pitch > 60 ? 17 : 14} weight={700} color={color} />
     </g>
   )
 })
 
-export function Stamp({ id, width }: { id: ProcessId; width: number }) {
-  const hue = consumerHue(id)
+export function Stamp({ id, ...place }: Point & { id: ProcessId; width: number }) {
+  const { color, ink } = plankLook(id)
   const name = firstNameOf(id)
-  return (
-    <>
-      <rect x={-width / 2} y={-11} width={width} height={22} rx={11} fill={hueColor(hue)} />
-      <Label text={[name, name.charAt(0)]} width={width - 4} size={15} weight={680} color={hueInk(hue)} />
-    </>
-  )
+  return <Plate {...place} height={22} rx={11} fill={color} text={[name, name.charAt(0)]} weight={680} color={ink} />
 }

@@ -6,6 +6,7 @@ import { fencedOf, offsetRecordOf } from '../groups/shares.ts'
 import { Parcel } from '../parts/Parcel.tsx'
 import { Cage } from '../transactions/Cage.tsx'
 import type { Shelf } from './offset-layout.ts'
+import { ShelfName } from './PartitionShelf.tsx'
 
 const LOOKS = {
   open: { state: 'open', note: ['pending', 'open'], color: 'var(--ink)' },
@@ -29,7 +30,7 @@ export function ResultShelf({ view, partition, shelf }: { view: KafkaView; parti
       {useShows('epochs', false) && refused !== undefined && results.length < count && (
         <g transform={`translate(${x + (count - 0.45) * pitch} ${y})`} role="img" aria-label={`${refused} refused`}>
           <g transform={`translate(0 ${-size * 0.85}) rotate(14)`}>
-            <Parcel word={wordOf(refused)} hue={null} state="lost" width={pitch * 0.82} height={size} />
+            <Parcel word={wordOf(refused)} state="lost" width={pitch * 0.82} height={size} />
           </g>
           <Label text="refused" y={23} size={pitch > 80 ? 17 : 14} weight={700} color="var(--notice)" />
         </g>
@@ -44,24 +45,18 @@ function Records({ names, cells, shelf }: { names: string[]; cells: readonly Cel
   const from = cells.findIndex(({ transaction }) => transaction === 'open')
   const to = cells.findLastIndex(({ transaction }) => transaction === 'open') + 1
   const said = cells.map(({ value, transaction }) => `${value} ${transaction ?? 'committed'}`).join(', ')
+  const cage = { x: x + from * pitch + 5, y: y - size - 20, width: (to - from) * pitch - 6, height: size + 20 }
   const below = { y: size / 2 + 23, width: pitch - 2, size: pitch > 80 ? 17 : 14, weight: 700 }
   return (
     <g role="img" aria-label={`${names[0]}: ${said || 'none'}`}>
       <rect x={box.x - 4} y={y} width={x - box.x + places * pitch + 8} height={8} rx={4} fill="var(--scene-wood)" />
-      <Label text={names} x={box.x} y={y - 14} anchor="start" width={x - box.x - 6} size={17} weight={680} />
-      {from >= 0 && (
-        <Cage
-          box={{ x: x + from * pitch + 5, y: y - size - 20, width: (to - from) * pitch - 6, height: size + 20 }}
-          size={Math.min(0.9, pitch / 110)}
-          way={1}
-          isLocked
-        />
-      )}
+      <ShelfName shelf={shelf} name={names} />
+      {from >= 0 && <Cage box={cage} size={Math.min(0.9, pitch / 110)} way={1} isLocked />}
       {cells.map(({ offset, value, transaction }, i) => {
         const { state, note, color } = LOOKS[transaction ?? 'committed']
         return (
           <g key={offset} transform={`translate(${x + (i + 0.5) * pitch} ${y - size / 2})`}>
-            <Parcel word={wordOf(value)} hue={null} state={state} width={pitch * 0.82} height={size} />
+            <Parcel word={wordOf(value)} state={state} width={pitch * 0.82} height={size} />
             <Label {...below} text={note} color={color} />
           </g>
         )

@@ -1,6 +1,7 @@
-import { type Box, clamp, column, type Layout, type Room, row } from '../../../../ui/index.ts'
-import type { Seat } from '../groups/group-layout.ts'
+import { type Box, clamp, column, type Layout, middleOf, type Room, row, type Standing } from '../../../../ui/index.ts'
+import { deskAt, type Seat } from '../groups/group-layout.ts'
 import { unitOf } from '../parts/rack-layout.ts'
+import { CHIPS_HEIGHT, chipSpots } from '../parts/Chips.tsx'
 
 /** A partition as a shelf: the bookmark above its records, and the readers' stamps below. */
 export interface Shelf {
@@ -41,7 +42,7 @@ interface Contents {
 }
 
 /** The shelves on the wall, and the desks to their right. In a narrow room the desks are below. */
-export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
+export function offsetLayout(room: Room, contents: Contents, all: readonly Standing[]): OffsetLayout {
   const { partitions, consumers, top, rows, places, hasChips } = contents
   const { width, height, narrow } = room
   const unit = narrow ? 0.6 : unitOf(room)
@@ -56,22 +57,11 @@ export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
   const wall = narrow
     ? { x: 8, y: y + slate.height, width: width - 16, height: ground - size - 14 - y - slate.height }
     : { x: 22, y, width: width - side - 52, height: height - y - (hasChips ? 32 : partitions > 2 ? 6 : 30 * unit) }
-  const desks = row({ x: width - hall - 6, y: ground, width: hall, height: 0 }, consumers, size * 1.1).map(
-    (cell, index) => {
-      const x = cell.x + cell.width / 2
-      return { x: x + size * 0.17, y: ground, size, drop: { x: x - size * 0.26, y: ground - size * 0.32 }, index }
-    },
-  )
+  const cells = row({ x: width - hall - 6, y: ground, width: hall, height: 0 }, consumers, size * 1.1)
+  const desks = cells.map((cell, index) => deskAt(middleOf(cell).x, ground, size, index))
   const shelves = column(wall, partitions, 300).map((box) => shelfIn(box, narrow, places))
-  return {
-    ...room,
-    unit,
-    floor: ground - 30 * unit,
-    shelves,
-    desks,
-    slate,
-    spots: new Map(),
-  }
+  const spots = new Map(hasChips ? chipSpots(all, { x: 8, y: height - CHIPS_HEIGHT / 2, width: width - 16 }) : [])
+  return { ...room, unit, floor: ground - 30 * unit, shelves, desks, slate, spots, hasSideLetters: true }
 }
 
 function shelfIn(box: Box, narrow: boolean, fixed: number | undefined): Shelf {
@@ -83,15 +73,6 @@ function shelfIn(box: Box, narrow: boolean, fixed: number | undefined): Shelf {
   const places = fixed ?? Math.max(7, Math.floor(length / clamp(box.height * 0.4, 56, 110)))
   const pitch = length / places
   const size = clamp(box.height - flag - stamps - 6, 24, pitch * 0.8)
-  const spare = Math.max(0, box.height - flag - size - stamps)
-  return {
-    box,
-    x: box.x + name,
-    y: box.y + spare / 2 + flag + size,
-    places,
-    pitch,
-    size,
-    plank: isTall ? 22 : 8,
-    isTall,
-  }
+  const y = box.y + Math.max(0, box.height - flag - size - stamps) / 2 + flag + size
+  return { box, x: box.x + name, y, places, pitch, size, plank: isTall ? 22 : 8, isTall }
 }

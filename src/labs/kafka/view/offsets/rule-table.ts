@@ -14,6 +14,8 @@ const rowsOf = (rows: readonly (readonly string[])[]) =>
     cells: cells.map((text, i) => ({ text, plate: i === cells.length - 1 && { color: 'var(--gold)' } })),
   }))
 
+const summed = (name: string, counts: number[]) => [name, ...counts, sum(counts)].map(String)
+
 /** The numbers behind the rule that a beat shows. */
 export function useRuleTable(view: KafkaView, group: GroupView, shares: readonly Share[]): TableData | undefined {
   const hasRemainders = useShows('remainders', false)
@@ -46,13 +48,10 @@ const lagTable = (shares: readonly Share[]): TableData => ({
 
 function workTable({ processed }: GroupView, isIdempotent: boolean): TableData {
   const done = Object.values(processed.records).flat().slice(-5)
-  const rowOf = (name: string, most: number) => {
-    const charges = done.map(({ by }) => Math.min(most, by.length))
-    return [name, ...charges, sum(charges)].map(String)
-  }
+  const charges = (most: number) => done.map(({ by }) => Math.min(most, by.length))
   return {
     heads: ['Bill', ...done.map(({ value }) => wordOf(value)), 'Sum'],
-    rows: rowsOf([rowOf('add 1', Infinity), ...(isIdempotent ? [rowOf('set to 1', 1)] : [])]),
+    rows: rowsOf([summed('add 1', charges(Infinity)), ...(isIdempotent ? [summed('set to 1', charges(1))] : [])]),
   }
 }
 
@@ -64,13 +63,12 @@ function salesTable({ processed }: GroupView, shares: readonly Share[]): TableDa
   const keys = done.map(
     ({ offset }) => shownCopy(partition)?.cells.find((cell) => cell.offset === offset)?.key ?? offset,
   )
-  const rowOf = (name: string, counts: number[]) => [name, ...counts, sum(counts)].map(String)
   const always = done.map(({ by }) => by.length)
   const byOffset = done.map(() => 1)
   const byKey = keys.map((key, i) => Number(keys.indexOf(key) === i))
   return {
     heads: ['Count', ...done.map(({ value }) => wordOf(value)), 'Sales'],
-    rows: rowsOf([rowOf('all', always), rowOf('by offset', byOffset), rowOf('by key', byKey)]),
+    rows: rowsOf([summed('all', always), summed('by offset', byOffset), summed('by key', byKey)]),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { ProcessId, WorldView } from '../../../../kit/index.ts'
 import {
-  Label,
+  Plate,
   type Point,
   row,
   Server,
@@ -41,11 +41,11 @@ export function Chips({ view, world, except }: { view: KafkaView; world: WorldVi
     const spot = spots.get(id)
     if (id === except || spot === undefined || 'r' in spot) return null
     const { x, y, width, height } = spot
+    const text = width === WIDE ? spell(id, view) : id
     return (
       <g key={id}>
         <Server id={id} label={describe(view, world, id)}>
-          <rect className="kafka-chip" x={-width / 2} y={-height / 2} {...{ width, height }} rx={8} />
-          <Label text={width === WIDE ? spell(id, view) : id} size={14} weight={620} />
+          <Plate {...{ width, height, text }} stroke="var(--line-strong)" strokeWidth={1} size={14} weight={620} />
           <StatusBadge x={width / 2} y={-10} r={7} />
         </Server>
         {width === WIDE && <Timeout view={view} of={id} timer="fence" x={x + width / 2 + 22} y={y + 1} />}

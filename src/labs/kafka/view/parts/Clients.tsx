@@ -1,5 +1,5 @@
 import type { WorldView } from '../../../../kit/index.ts'
-import { memoByValue } from '../../../../ui/index.ts'
+import { memoByValue, useSpeeches } from '../../../../ui/index.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { ConsumerView, KafkaView, ProducerView } from '../../view-model/view-types.ts'
 import { lostRecords } from '../../view-model/predict-crash.ts'
@@ -8,7 +8,7 @@ import { spell } from '../../view-model/names.ts'
 import { type BoardLine, isSentAgain, readBy, receiptsOf } from './board-lines.ts'
 import { Board, type BoardProps } from './Board.tsx'
 import { chosenPartition } from '../../view-model/chosen.ts'
-import { boardIn, isTall, Party, type PartyProps, type Speech } from './Party.tsx'
+import { boardIn, isTall, Party, type PartyProps, type Saying } from './Party.tsx'
 import { footOf, type RackLayout } from './rack-layout.ts'
 import { Side } from './Side.tsx'
 
@@ -27,21 +27,18 @@ export function partyOf({ view, world, layout }: Shown, { id, status }: Producer
 /** The producers with their receipts, and the consumers with what they have read. */
 export function Clients(shown: Shown) {
   const { view } = shown
+  const remarkOf = useProducerRemarks(shown)
   // The boards show the loss of a record’s last copy at once, before the next leader is elected.
   const lost = [...new Set([...view.exposed.filter(({ holders }) => holders.length === 0), ...lostRecords(view)])]
+  const missed = lost.filter((one) => !isSentAgain(view, one))
   return [...view.producers, ...view.consumers].map((client) => {
     const party = partyOf(shown, client)
     if (party === undefined) return null
     const isProducer = 'requests' in client
-    const lines = isProducer
-      ? receiptsOf(view, client, lost)
-      : readBy(
-          client,
-          lost.filter((one) => !isSentAgain(view, one)),
-        )
+    const lines = isProducer ? receiptsOf(view, client, lost) : readBy(client, missed)
     const title = isProducer ? (client.isFenced ? 'Fenced' : 'Acks') : 'Has read'
     const heading = isTall(party.box, party.unit) ? title : party.box.width < 120 ? client.id : party.name
-    const speech = isProducer ? speechOf(shown, lines) : moodOf(lines)
+    const speech = isProducer ? remarkOf({ ...client, lines }) : moodOf(lines)
     return (
       <Client key={client.id} {...party} {...speech} {...{ heading, lines }} surface={isProducer ? 'cork' : 'slate'} />
     )
@@ -64,28 +61,32 @@ const Client = memoByValue(function Client(props: PartyProps & Omit<BoardProps, 
   )
 })
 
-const moodOf = (lines: readonly BoardLine[]): Speech => ({
+const moodOf = (lines: readonly BoardLine[]): Saying => ({
   mood: lines.some(({ state }) => state === 'gap') ? 'worried' : lines.length > 0 ? 'happy' : 'calm',
 })
 
-function speechOf({ view, world }: Shown, lines: readonly BoardLine[]): Speech {
+type Producer = ProducerView & { lines: readonly BoardLine[] }
+
+/** A producer speaks only about records that the user sends one by one. */
+function useProducerRemarks({ view, world }: Shown): (producer: Producer) => Saying {
   const { acks } = world.config as KafkaConfig
-  const last = lines.at(-1)
-  if (view.transactions !== null || world.workload !== null || view.producers[0]?.requests.at(-1)?.isPoem)
-    return { mood: 'calm' }
-  if (acks === '0') return { mood: 'calm', says: 'I need no ack.' }
   const { isr, minInsync } = chosenPartition(view)
-  if (acks === 'all' && last?.state === 'waiting' && isr.length < minInsync)
-    return { mood: 'worried', says: 'I must try again.' }
-  if (acks === 'all' && last?.state === 'waiting')
-    return {
-      mood: 'calm',
-      says: view.controller.brokers.some(({ status }) => status === 'down')
-        ? 'No ack? I resend!'
-        : 'acks=all, so I wait.',
-    }
-  if (last?.state === 'lost') return { mood: 'worried', says: 'But I have an ack!', isBad: true }
-  if (acks === 'all' && last?.state === 'ok' && lines.at(-2)?.state === 'void')
-    return { mood: 'happy', says: 'Sent again, and safe!' }
-  return { mood: last?.state === 'ok' ? 'happy' : 'calm' }
+  const isAnyDown = view.controller.brokers.some(({ status }) => status === 'down')
+  const { speechOf } = useSpeeches<Producer>({
+    request({ lines }) {
+      if (lines.at(-1)?.state !== 'waiting') return null
+      if (acks !== 'all') return {}
+      if (isr.length < minInsync) return { mood: 'worried', text: ['I must try again.'] }
+      return { text: [isAnyDown ? 'No ack? I resend!' : 'acks=all, so I wait.'] }
+    },
+    answer({ verdict }, { lines }) {
+      if (verdict === 'lost') return { text: ['But I have an ack!'] }
+      const isResent = verdict === 'right' && acks === 'all' && lines.at(-2)?.state === 'void'
+      return { text: isResent ? ['Sent again, and safe!'] : [], color: undefined }
+    },
+  })
+  if (view.transactions !== null || world.workload !== null || view.producers[0]?.requests.at(-1)?.isPoem)
+    return () => ({ mood: 'calm' })
+  return (producer) =>
+    acks === '0' ? { mood: 'calm', text: ['I need no ack.'] } : (speechOf(producer) ?? { mood: 'calm' })
 }

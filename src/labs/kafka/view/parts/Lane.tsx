@@ -1,10 +1,10 @@
-import { memoByValue, pathOf, type Point, type Route } from '../../../../ui/index.ts'
+import { Label, memoByValue, pathOf, type Point, type Route, Stroke } from '../../../../ui/index.ts'
 
 interface LaneProps {
   route: Route
   /** Dotted, because something has yet to come this way. */
   isDue?: boolean
-  tone?: 'receipt' | 'commit' | 'abort' | undefined
+  color?: string | undefined
   label?: (Point & { text: string; size: number }) | undefined
 }
 
@@ -14,17 +14,13 @@ export function Lane({ route, ...look }: LaneProps) {
 }
 
 const Arrow = memoByValue(function Arrow(props: Omit<LaneProps, 'route'> & { d: string; tip: Point; before: Point }) {
-  const { d, tip, before, isDue, tone, label } = props
+  const { d, tip, before, isDue, color = 'light-dark(#4c6285, #9fb3d4)', label } = props
   const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
-    <g className="kafka-arrow" data-tone={tone} data-due={isDue || undefined} aria-hidden="true">
-      <path d={d} />
-      <path d="M-7 -6L2 0-7 6z" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
-      {label && (
-        <text className="mid" x={label.x} y={label.y} style={{ fontSize: label.size }}>
-          {label.text}
-        </text>
-      )}
+    <g style={{ color }} pointerEvents="none" aria-hidden="true">
+      <Stroke d={d} color="currentColor" width={3.5} dash={isDue && '0.5 9'} />
+      <path d="M-9 -9L5 0-9 9z" fill="currentColor" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
+      {label && <Label {...label} y={label.y - label.size * 0.3} weight={640} color={color} />}
     </g>
   )
 })

@@ -20,17 +20,13 @@ interface LogProps {
 export const Log = memoByValue(function Log(props: LogProps) {
   const { label, partition, slots, records, places = 0, Shape = Parcel } = props
   const selection = useLogSelection()
+  const outlineOf = (slot: Box) => inset(slot, Math.max(0, slot.width / 2 - slot.height * 0.95), 3)
   const isPicked = (offset: Offset) =>
     selection?.type === 'record' && selection.partition === partition && selection.offset === offset
   return (
     <Marks label={label} ids={records.map(({ offset }) => String(offset))}>
       {slots.slice(records.length, places).map((slot) => (
-        <rect
-          key={slot.y}
-          className="kafka-missing"
-          {...inset(slot, Math.max(0, slot.width / 2 - slot.height * 0.95), 3)}
-          rx={6}
-        />
+        <rect key={slot.y} className="kafka-missing" {...outlineOf(slot)} rx={6} />
       ))}
       <Presence>
         {records.slice(0, slots.length).map(({ offset, epoch, label: name, ...look }, i) => {
@@ -42,7 +38,6 @@ export const Log = memoByValue(function Log(props: LogProps) {
                 label={name}
                 selected={isPicked(offset)}
                 className="kafka-cell"
-                data={{ 'data-offset': offset }}
                 onPress={() => toggleSelection({ type: 'record', partition, offset })}
               >
                 <title>{name}</title>

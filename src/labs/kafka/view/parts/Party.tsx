@@ -1,15 +1,23 @@
 import type { ReactNode } from 'react'
 import type { ProcessId, Status } from '../../../../kit/index.ts'
-import { type Box, Bubble, inset, middleOf, type Mood, Person, Server, StatusBadge } from '../../../../ui/index.ts'
+import {
+  type Box,
+  Bubble,
+  clamp,
+  inset,
+  Label,
+  middleOf,
+  Person,
+  Server,
+  type Speech,
+  StatusBadge,
+} from '../../../../ui/index.ts'
 import { footOf } from './rack-layout.ts'
 
-export interface Speech {
-  mood: Mood
-  says?: string
-  isBad?: boolean
-}
+/** A client's mood, and the words in its bubble. */
+export type Saying = Pick<Speech, 'mood' | 'color'> & { text?: readonly string[] }
 
-export interface PartyProps extends Speech {
+export interface PartyProps extends Saying {
   id: ProcessId
   name: string
   label: string
@@ -28,6 +36,10 @@ export function boardIn(box: Box, unit: number): Box {
   return { ...box, x: box.x + figure, width: box.width - figure }
 }
 
+/** Producers stand on the left, and consumers on the right. */
+export const castAs = (id: ProcessId) =>
+  id.startsWith('w') ? ({ who: 'Finn', facing: 'right' } as const) : ({ who: id, facing: 'left' } as const)
+
 /** A producer or a consumer. `children` is its board. */
 export function Party(props: PartyProps & { children: ReactNode }) {
   const { id, name, label, status, box, unit, children } = props
@@ -36,45 +48,22 @@ export function Party(props: PartyProps & { children: ReactNode }) {
   const isLarge = isTall(box, unit)
   const beside = boardIn(box, unit).x - box.x
   const [x, size] = isLarge ? [footOf(box, id), 170 * unit] : [box.x + beside / 2 - 2, beside * 1.5]
-  const isProducer = id.startsWith('w')
-  const { mood, says, isBad }: Speech = status === 'up' ? props : { mood: 'worried' }
+  const { mood, text: [says] = [], color }: Saying = status === 'up' ? props : { mood: 'worried' }
+  const isUp = status === 'up'
+  const font = Math.max(16, 22 * unit)
+  const nameY = ground + (isUp ? 40 * unit + 7 : 32 * unit + 6) - font * 0.35
+  const trouble = { text: status === 'down' ? 'crashed' : status, size: 18 * unit, color: 'var(--fault)' }
+  const bubble = { to: { x, y: ground - size - 4 }, size: clamp(17 * unit, 14, 17), tail: 9, within: inset(box, -2) }
   const hue = status === 'down' ? null : undefined
   return (
     <Server id={id} label={label}>
       <g transform={`translate(${-middle.x} ${-middle.y})`}>
         {children}
-        <Person
-          {...{ x, size, hue, mood }}
-          y={ground}
-          who={isProducer ? 'Finn' : id}
-          facing={isProducer ? 'right' : 'left'}
-        />
+        <Person {...{ x, size, hue, mood }} y={ground} {...castAs(id)} />
         <StatusBadge x={x + size * 0.24} y={ground - size * 0.96} r={Math.max(9, size / 13)} />
-        {isLarge && (
-          <text
-            className="name mid"
-            x={x}
-            y={ground + (status === 'up' ? 40 * unit + 7 : 32 * unit + 6)}
-            style={{ fontSize: Math.max(16, 22 * unit) }}
-          >
-            {name}
-            {status !== 'up' && (
-              <tspan x={x} dy={Math.max(15, 20 * unit)} fontSize={Math.max(14, 18 * unit)} fill="var(--fault)">
-                {status === 'down' ? 'crashed' : status}
-              </tspan>
-            )}
-          </text>
-        )}
-        {isLarge && unit >= 0.7 && says !== undefined && (
-          <Bubble
-            to={{ x, y: ground - size - 4 }}
-            text={says}
-            size={Math.max(14, Math.min(17, 17 * unit))}
-            tail={9}
-            within={inset(box, -2)}
-            color={isBad ? 'var(--kafka-wrong)' : undefined}
-          />
-        )}
+        {isLarge && <Label text={name} x={x} y={nameY} size={font} weight={700} />}
+        {isLarge && !isUp && <Label {...trouble} x={x} y={nameY + Math.max(16, 21 * unit)} weight={700} />}
+        {isLarge && unit >= 0.7 && says !== undefined && <Bubble {...bubble} text={says} color={color} />}
       </g>
     </Server>
   )

@@ -1,8 +1,5 @@
-import type { ComponentProps, ComponentType } from 'react'
-import { Label, Machine, memoByValue, middleOf } from '../../../../ui/index.ts'
+import { inset, Label, memoByValue, middleOf } from '../../../../ui/index.ts'
 import type { RackPlace } from './rack-layout.ts'
-
-export const Figure: ComponentType<ComponentProps<typeof Machine>> = memoByValue(Machine)
 
 /** The back, posts and planks of a rack. */
 export const Rack = memoByValue(function Rack({ box, sign, slots }: Omit<RackPlace, 'keeper'>) {
@@ -39,29 +36,16 @@ export interface SignProps {
 
 /** The sign on top of a rack. */
 export function Sign({ sign, name, short, roles, tone }: SignProps) {
-  const { x, y, width, height } = sign
+  const { y, width, height } = sign
   const isNarrow = width < 84
-  const out = isNarrow ? 0 : height * 0.03
+  const plate = inset(sign, isNarrow ? 0 : -height * 0.03, 0)
+  const title = { y: y + height * 0.31, size: Math.max(15, height * 0.37), weight: 680 }
   return (
     <g className="kafka-sign" data-tone={tone}>
-      <rect
-        className="kafka-wood-shade"
-        x={x - out - 3}
-        y={y - 3}
-        width={width + 2 * out + 6}
-        height={height + 7}
-        rx={9}
-      />
-      <rect x={x - out} y={y} width={width + 2 * out} height={height} rx={6} />
-      <Label
-        text={isNarrow ? short : [name, short]}
-        x={x + width / 2}
-        y={y + height * 0.31}
-        width={width - 4}
-        size={Math.max(15, height * 0.37)}
-        weight={680}
-      />
-      <Label text={roles} x={x + width / 2} y={y + height * 0.72} width={width - 2} size={Math.max(14, height * 0.3)} />
+      <rect className="kafka-wood-shade" {...inset(plate, -3)} height={height + 7} rx={9} />
+      <rect {...plate} rx={6} />
+      <Label text={isNarrow ? short : [name, short]} box={inset(sign, 2)} {...title} />
+      <Label text={roles} box={inset(sign, 1)} y={y + height * 0.72} size={Math.max(14, height * 0.3)} />
     </g>
   )
 }

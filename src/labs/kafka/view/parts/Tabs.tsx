@@ -1,4 +1,5 @@
-import { type LabProps, Mark, Marks, textWidth } from '../../../../ui/index.ts'
+import { sum } from 'd3'
+import { Label, type LabProps, Mark, Marks, textWidth } from '../../../../ui/index.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { partitionName } from '../../view-model/names.ts'
 import { type StageMode } from '../../view-model/stage-mode.ts'
@@ -12,7 +13,7 @@ interface TabsProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
 }
 
 /** The pictures of a run besides the replicas of each partition. */
-export const overviewsOf = ({ groups, transactions }: KafkaView): { mode: StageMode; name: string }[] => [
+const overviewsOf = ({ groups, transactions }: KafkaView): { mode: StageMode; name: string }[] => [
   ...(transactions === null ? [] : [{ mode: 'transactions', name: 'Transactions' } as const]),
   ...(groups.length === 0 ? [] : [{ mode: 'group', name: 'Group' } as const]),
 ]
@@ -36,7 +37,7 @@ export function Tabs({ view, setWindow, mode, x, width }: TabsProps) {
           id={name}
           label={name}
           className="kafka-tab"
-          at={{ x: x + tabs.slice(0, i).reduce((sum, one) => sum + one.size + 4, 0), y: 16 + SIGNS_HEIGHT }}
+          at={{ x: x + sum(tabs.slice(0, i), (one) => one.size + 4), y: 16 + SIGNS_HEIGHT }}
           selected={tab.mode === mode && (index === null || index === view.chosen)}
           onPress={() => {
             setStageMode(tab.mode)
@@ -44,9 +45,7 @@ export function Tabs({ view, setWindow, mode, x, width }: TabsProps) {
           }}
         >
           <rect width={size} height={28} rx={8} />
-          <text className="mid" x={size / 2} y={19}>
-            {name}
-          </text>
+          <Label text={name} x={size / 2} y={14} weight={600} />
         </Mark>
       ))}
     </Marks>

@@ -1,9 +1,7 @@
-import { memo } from 'react'
 import { Indoors, type Size } from '../../../../ui/index.ts'
 
 /** The room of all three topics: a wall under a beam, and a floor. */
-export const Warehouse = memo(function Warehouse(props: Size & { floor: number; unit: number }) {
-  const { width, height, floor, unit } = props
+export function Warehouse({ width, height, floor, unit }: Size & { floor: number; unit: number }) {
   return (
     <g aria-hidden="true" pointerEvents="none">
       <Indoors wall="wall-cool" {...{ width, height, floor }} panels={Math.min(floor * 0.3, 104 * unit)} />
@@ -11,4 +9,4 @@ export const Warehouse = memo(function Warehouse(props: Size & { floor: number; 
       <rect className="kafka-shade" y={12 * unit} width={width} height={5 * unit} />
     </g>
   )
-})
+}

@@ -1,5 +1,6 @@
 import type { ConsumerView, ExposedView, KafkaView, ProducerView, RequestView } from '../../view-model/view-types.ts'
 import { latestOf, wordOf } from '../../view-model/names.ts'
+import { topicOf } from '../../view-model/chosen.ts'
 
 export interface BoardLine {
   key: string
@@ -30,31 +31,24 @@ export const isSentAgain = ({ producers }: KafkaView, loss: ExposedView): boolea
 export function receiptsOf(view: KafkaView, { id, requests }: ProducerView, lost: readonly ExposedView[]): BoardLine[] {
   const losses = lost.filter(({ producer }) => producer === id)
   const kept = requests.filter(({ line }) => !losses.some((one) => one.line === line))
-  const hasOne = view.partitions.filter(({ isInternal }) => !isInternal).length === 1
+  const hasOne = topicOf(view).length === 1
   return [...kept, ...losses]
     .toSorted((a, b) => a.line - b.line)
     .flatMap((one, i, all): BoardLine[] => {
       const base = { key: String(one.line), word: wordOf(one.value) }
-      if (!('state' in one))
-        return isSentAgain(view, one)
-          ? [{ ...base, state: 'void', note: [`acks=${one.acks}: lost`, 'lost'] }]
-          : [
-              {
-                ...base,
-                state: one.acks === '0' ? 'failed' : 'lost',
-                note: [one.acks === '0' ? 'lost' : 'but lost', 'lost'],
-              },
-            ]
+      if (!('state' in one)) return [{ ...base, ...lossOf(view, one) }]
       const isRetry = one.state === 'ok' && losses.some((loss) => loss.line < one.line && loss.value === one.value)
-      const line = {
-        ...base,
-        ...outcomeOf(one, hasOne),
-        ...(isRetry && { note: [`acks=${one.acks}`, one.acks === 'all' ? 'all' : ''] as const }),
-      }
+      const retry = isRetry && { note: [`acks=${one.acks}`, one.acks === 'all' ? 'all' : ''] as const }
+      const line = { ...base, ...outcomeOf(one, hasOne), ...retry }
       const isLast = !all.slice(i + 1).some((next) => 'state' in next && next.transaction === one.transaction)
       const ended = isLast ? view.transactions?.latest.find(({ name }) => name === one.transaction) : undefined
       return ended ? [line, { key: ended.name, word: ended.state, state: 'stamp' }] : [line]
     })
+}
+
+function lossOf(view: KafkaView, loss: ExposedView): Pick<BoardLine, 'state' | 'note'> {
+  if (isSentAgain(view, loss)) return { state: 'void', note: [`acks=${loss.acks}: lost`, 'lost'] }
+  return loss.acks === '0' ? { state: 'failed', note: ['lost', 'lost'] } : { state: 'lost', note: ['but lost', 'lost'] }
 }
 
 function outcomeOf({ state, offset, partition }: RequestView, hasOne: boolean): Pick<BoardLine, 'state' | 'note'> {
@@ -68,9 +62,9 @@ function outcomeOf({ state, offset, partition }: RequestView, hasOne: boolean): 
 /** The records that a consumer has read, with a gap where the latest lost one belongs. */
 export function readBy({ recent, readings }: ConsumerView, lost: readonly ExposedView[]): BoardLine[] {
   const lines = recent.map(
-    (one): BoardLine => ({
-      key: `${one.partition} ${one.offset} ${one.epoch}`,
-      word: wordOf(one.value),
+    ({ partition, offset, epoch, value }): BoardLine => ({
+      key: `${partition} ${offset} ${epoch}`,
+      word: wordOf(value),
       state: 'read',
     }),
   )

@@ -1,17 +1,17 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
+  along,
   type Box,
   clamp,
   curved,
-  middleOf,
-  type Placed as Standing,
   type Layout,
+  middleOf,
   type Point,
   type Room,
   type Route,
   type Spot,
+  type Standing,
 } from '../../../../ui/index.ts'
-import { along } from './routes.ts'
 
 /** A log as a rack that fills from the bottom. */
 export interface RackPlace {
@@ -62,7 +62,7 @@ export function rackLayout(
   all: readonly Standing[],
   count: number,
   tabs: number,
-  { headroom, side } = { headroom: 92, side: 208 },
+  { headroom, side }: { headroom: number; side: number },
 ): RackLayout {
   const { producers, consumers, ...rest } = room.narrow
     ? stacked(room, tabs)
@@ -130,12 +130,8 @@ function rackIn(bay: Box, unit: number, isRoomy: boolean): RackPlace {
   const top = sign.y + sign.height + 4
   const height = Math.max(5 * plank, ground - (isRoomy ? 12 * unit : size * 1.26) - top)
   const count = clamp(Math.floor(height / Math.max(38, 58 * unit)), 3, height < 420 ? 5 : 8)
-  const slots = divide(
-    { x: x + post, y: top + 3, width: width - 2 * post, height: height - plank + 2 },
-    count,
-    'y',
-    plank,
-  )
+  const inside = { x: x + post, y: top + 3, width: width - 2 * post, height: height - plank + 2 }
+  const slots = divide(inside, count, 'y', plank)
   const keeper = { x: isRoomy ? x - size * 0.62 : x + width / 2, y: ground - size * 0.48, size }
   return { box: { ...bay, x, width }, sign, slots: slots.toReversed(), keeper }
 }

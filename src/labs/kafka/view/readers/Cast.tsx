@@ -1,5 +1,15 @@
 import type { ProcessId, Status, WorldView } from '../../../../kit/index.ts'
-import { Countdown, Label, memoByValue, type Mood, Move, Person, Server, StatusBadge } from '../../../../ui/index.ts'
+import {
+  Countdown,
+  Label,
+  Machine,
+  memoByValue,
+  type Mood,
+  Move,
+  Person,
+  Server,
+  StatusBadge,
+} from '../../../../ui/index.ts'
 import { backlogOf } from '../../view-model/backlog.ts'
 import { countdownOf } from '../../view-model/chosen.ts'
 import { spell, wordOf } from '../../view-model/names.ts'
@@ -7,9 +17,9 @@ import type { ConsumerView, GroupView, KafkaView } from '../../view-model/view-t
 import { describe } from '../describe.ts'
 import { isCut } from '../parts/cut-sides.ts'
 import { Parcel } from '../parts/Parcel.tsx'
-import { Figure } from '../parts/Rack.tsx'
 import type { ReaderLayout, Stand } from './reader-layout.ts'
 import { isJoining } from '../../view-model/shares.ts'
+import { castAs } from '../parts/Party.tsx'
 
 export interface Shown {
   view: KafkaView
@@ -24,37 +34,24 @@ export function Producers({ view, world, layout }: Shown) {
     .flatMap((partition) => backlogOf(view, partition).filter(({ fate }) => fate !== 'stored'))
     .toSorted((a, b) => a.line - b.line)
   const { length: waiting } = unsent.filter(({ fate }) => fate === 'waiting')
-  const says =
-    waiting > 0
-      ? [`${waiting} to send`, `has ${waiting}`]
-      : unsent.length > 0
-        ? [`gave up ${unsent.length}`, 'failed']
-        : []
+  const gaveUp = unsent.length > 0 ? [`gave up ${unsent.length}`, 'failed'] : []
+  const says = waiting > 0 ? [`${waiting} to send`, `has ${waiting}`] : gaveUp
+  const mood = unsent.length > waiting ? 'worried' : 'calm'
   return view.producers.map(({ id, status }) => {
     const stand = layout.stands.get(id)
     if (stand === undefined) return null
     const top = stand.y - stand.size - 38
+    const pile = unsent.slice(0, layout.narrow ? 0 : Math.floor((top - layout.hall.y + 20) / 40))
+    const parcel = { x: stand.x, width: 58, height: 37 }
     return (
       <g key={id}>
-        <Client
-          {...{ id, status, stand }}
-          mood={unsent.length > waiting ? 'worried' : 'calm'}
-          label={describe(view, world, id)}
-        />
+        <Client {...{ id, status, stand, mood }} label={describe(view, world, id)} />
         <Words {...{ stand, status, says }} name={[spell(id, view), id]} />
-        {unsent
-          .slice(0, layout.narrow ? 0 : Math.floor((top - layout.hall.y + 20) / 40))
-          .map(({ line, value, fate }, i) => (
-            <g key={line} transform={`translate(${stand.x} ${top - i * 40})`} data-unsent>
-              <Parcel
-                word={wordOf(value)}
-                hue={null}
-                state={fate === 'failed' ? 'aborted' : 'open'}
-                width={58}
-                height={37}
-              />
-            </g>
-          ))}
+        {pile.map(({ line, value, fate }, i) => (
+          <g key={line} data-unsent>
+            <Parcel {...parcel} y={top - i * 40} word={wordOf(value)} state={fate === 'failed' ? 'aborted' : 'open'} />
+          </g>
+        ))}
       </g>
     )
   })
@@ -67,24 +64,16 @@ export function Servers({ view, world, group, layout }: Shown) {
     if (stand === undefined) return null
     const isCoordinator = id === group.coordinator
     const face = isCoordinator && group.state !== 'stable' ? 'calling' : 'calm'
+    const says = isCoordinator ? ['coordinator', 'coord.'] : []
+    const { x, y, size } = stand
     const color = id === view.controller.id ? 'var(--violet)' : 'var(--blue)'
     return (
       <g key={id}>
         <Server id={id} label={describe(view, world, id)}>
-          <g transform={`translate(0 ${stand.size * 0.06})`}>
-            <Figure {...{ face, color }} size={stand.size * 0.88} text="" filled={isCoordinator} />
-          </g>
+          <Machine {...{ face, color }} y={size * 0.06} size={size * 0.88} filled={isCoordinator} />
         </Server>
-        <Words
-          {...{ stand, status }}
-          name={[spell(id, view), id]}
-          says={isCoordinator ? ['coordinator', 'coord.'] : []}
-        />
-        <Countdown
-          timer={countdownOf(view, 'fence', id)}
-          x={stand.x + stand.size / 2 + 18}
-          y={stand.y - stand.size + 8}
-        />
+        <Words {...{ stand, status, says }} name={[spell(id, view), id]} />
+        <Countdown timer={countdownOf(view, 'fence', id)} x={x + size / 2 + 18} y={y - size + 8} />
       </g>
     )
   })
@@ -132,21 +121,14 @@ function activityOf(
   return { says: group.state === 'stable' ? ['idle: no partition left', 'idle'] : ['waiting'], mood: 'calm' }
 }
 
-const Client = memoByValue(function Client(props: {
-  id: ProcessId
-  status: Status
-  label: string
-  stand: Stand
-  mood: Mood
-}) {
-  const { id, status, label, mood, stand } = props
-  const { x, y, size } = stand
-  const look = id.startsWith('w') ? ({ who: 'Finn', facing: 'right' } as const) : ({ who: id, facing: 'left' } as const)
+type ClientProps = { id: ProcessId; status: Status; label: string; stand: Stand; mood: Mood }
+
+const Client = memoByValue(function Client({ id, status, label, mood, stand: { x, y, size } }: ClientProps) {
   return (
     <Move x={x} y={y}>
       <Server {...{ id, label }} spot={{ x: 0, y: -size / 2, width: size * 0.56, height: size }}>
         <g opacity={status === 'down' ? 0.45 : 1}>
-          <Person {...look} size={size} y={size / 2} mood={status === 'up' ? mood : 'worried'} />
+          <Person {...castAs(id)} size={size} y={size / 2} mood={status === 'up' ? mood : 'worried'} />
         </g>
         <StatusBadge x={size * 0.22} y={-size * 0.3} r={Math.max(7, size / 9)} />
       </Server>
@@ -154,27 +136,17 @@ const Client = memoByValue(function Client(props: {
   )
 })
 
+type WordsProps = { stand: Stand; status: Status; name: string[]; says: string[] }
+
 /** A figure's name, and what it does. */
-const Words = memoByValue(function Words(props: { stand: Stand; status: Status; name: string[]; says: string[] }) {
-  const {
-    stand: { words, size },
-    status,
-    name,
-    says,
-  } = props
+const Words = memoByValue(function Words({ stand: { words, size }, status, name, says }: WordsProps) {
   const isLarge = words.anchor === 'start' && size > 60
   const text = status === 'up' ? says : status === 'down' ? ['crashed', 'down'] : [status]
+  const color = status === 'up' ? undefined : 'var(--fault)'
   return (
     <>
       <Label {...words} text={[...name, '']} size={isLarge ? 20 : 15} weight={680} />
-      <Label
-        {...words}
-        text={[...text, '']}
-        y={words.y + (isLarge ? 22 : 18)}
-        size={14}
-        weight={560}
-        color={status === 'up' ? undefined : 'var(--fault)'}
-      />
+      <Label {...words} text={[...text, '']} y={words.y + (isLarge ? 22 : 18)} size={14} weight={560} color={color} />
     </>
   )
 })

@@ -1,18 +1,19 @@
 import { plural } from '../../../../kit/index.ts'
-import { clamp, hueColor, hueInk, Label, type LabProps, Mark, Move, Tag, tagWidth } from '../../../../ui/index.ts'
+import { clamp, hueColor, hueInk, Label, type LabProps, middleOf, Move, Tag, tagWidth } from '../../../../ui/index.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import { firstNameOf, nameOf, partitionName, wordOf } from '../../view-model/names.ts'
 import type { Share } from '../../view-model/shares.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
-import { shareLabel } from '../groups/shares.ts'
 import type { Shelf } from '../offsets/offset-layout.ts'
-import { Plank, Records } from '../offsets/PartitionShelf.tsx'
+import { Plank, plankLook, Records, ShelfName } from '../offsets/PartitionShelf.tsx'
 import { Side } from '../parts/Side.tsx'
-import { showReplicas } from '../selection.ts'
 import type { Shown } from './Cast.tsx'
+import { PartitionMark } from '../parts/PartitionMark.tsx'
 
 type Props = Shown & Pick<LabProps<KafkaView>, 'setWindow'> & { share: Share; index: number }
+
+const OFFLINE = { note: ['offline', 'off'], color: 'var(--fault)' }
 
 /** A partition on a plank that reaches to its reader, and has that reader's colour. A press shows its replicas. */
 export function ReaderShelf({ view, world, setWindow, group, share, index, layout }: Props) {
@@ -24,50 +25,25 @@ export function ReaderShelf({ view, world, setWindow, group, share, index, layou
   const { box, x, y, places, plank } = shelf
   const { end = 0, status } = shownCopy(partition) ?? {}
   const first = Math.max(0, Math.min(end - places, Math.max(Math.min(reached, saved) - 1, reached + 1 - places)))
-  const [color, ink] = owner
-    ? [hueColor(consumerHue(owner)), hueInk(consumerHue(owner))]
-    : ['var(--scene-wood)', 'var(--ink)']
-  const name = { x: box.x, anchor: 'start', width: x - box.x - 4 } as const
-  const host = status === 'up' && leader !== null ? [`on ${nameOf(leader)}`, leader] : ['offline', 'off']
-  const label = shareLabel(share)
+  const { color, ink } = plankLook(owner)
+  const host = status === 'up' && leader !== null ? { note: [`on ${nameOf(leader)}`, leader] } : OFFLINE
+  const { hall, narrow } = layout
   const more = end - first - places
-  const length = layout.hall.x + layout.hall.width - box.x - (layout.narrow ? 0 : 8)
+  const length = hall.x + hall.width - box.x - (narrow ? 0 : 8)
   const isTaken = owner !== null && layout.stands.get(owner) === seat
   const reader = owner ? firstNameOf(owner) : 'nobody'
+  const onPlank = narrow ? reader : more > 0 ? plural(more, 'more record') : ''
+  const onSeat = owner ? `${reader} has this one too` : 'no reader'
   return (
-    <Mark id={id} label={label} onPress={() => showReplicas(setWindow, view.partitions.indexOf(partition))}>
-      <title>{`${label}. Show its replicas.`}</title>
+    <PartitionMark {...{ view, setWindow, share }}>
       <Positions {...{ share, shelf, first }} isExact={group.saves === 'transaction'} />
       <Plank {...{ first, color, ink }} shelf={{ ...shelf, box: { ...box, width: length } }} />
-      <Label {...name} text={[partitionName(id), id]} y={y - 14} size={layout.narrow ? 15 : 20} weight={680} />
-      <Label
-        {...name}
-        text={host}
-        y={y + plank + 14}
-        size={14}
-        color={status === 'up' && leader ? undefined : 'var(--fault)'}
-      />
-      {!layout.narrow && <Side world={world} of={leader} x={x - 16} y={y + plank + 14} />}
+      <ShelfName shelf={shelf} name={[partitionName(id), id]} size={narrow ? 15 : 20} {...host} />
+      {!narrow && <Side world={world} of={leader} x={x - 16} y={y + plank + 14} />}
       <Records {...{ view, group, share, shelf, first, end }} />
-      <Label
-        text={layout.narrow ? reader : more > 0 ? plural(more, 'more record') : ''}
-        x={layout.hall.x + layout.hall.width / 2 - 4}
-        y={y + plank / 2}
-        size={14}
-        weight={680}
-        color={ink}
-      />
-      {!isTaken && !layout.narrow && (
-        <Label
-          text={owner ? `${reader} has this one too` : 'no reader'}
-          x={layout.hall.x + 24}
-          y={y - 18}
-          anchor="start"
-          size={17}
-          weight={620}
-        />
-      )}
-    </Mark>
+      <Label text={onPlank} x={middleOf(hall).x - 4} y={y + plank / 2} size={14} weight={680} color={ink} />
+      {!isTaken && !narrow && <Label text={onSeat} x={hall.x + 24} y={y - 18} anchor="start" size={17} weight={620} />}
+    </PartitionMark>
   )
 }
 
@@ -107,21 +83,15 @@ function Positions({ share, shelf, first, isExact }: { share: Share; shelf: Shel
   const end = clamp(left.pole, box.x + left.width, start)
   const before = end - left.width - box.x
   const after = edge - start - right.width
+  const gap = { x: left.pole, y: top, width: right.pole - left.pole, height: y - top }
   const note =
     after >= Math.min(before, 250)
       ? ({ x: edge - after + 10, anchor: 'start', width: after - 14 } as const)
       : ({ x: box.x + before - 10, anchor: 'end', width: before - 14 } as const)
   return (
     <>
-      {right.pole > left.pole && (
-        <rect
-          className="kafka-uncommitted"
-          data-certain={readers.length === 0 || undefined}
-          x={left.pole}
-          y={top}
-          width={right.pole - left.pole}
-          height={y - top}
-        />
+      {gap.width > 0 && (
+        <rect className="kafka-uncommitted" data-certain={readers.length === 0 || undefined} {...gap} />
       )}
       {(reachedBy ? [bookmark, position] : [bookmark]).map((flag) => {
         const [way, at] = flag === left ? [-1, end - flag.pole] : [1, start - flag.pole]

@@ -1,16 +1,5 @@
-import { useCallback } from 'react'
 import type { Flying } from '../../../../kit/index.ts'
-import {
-  curved,
-  hueColor,
-  type LabProps,
-  type Look,
-  Marks,
-  type Room,
-  Scene,
-  type Standing,
-  straight,
-} from '../../../../ui/index.ts'
+import { curved, hueColor, type LabProps, type Look, Marks, Scene, straight, useLayout } from '../../../../ui/index.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import { sharesOf } from '../../view-model/shares.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
@@ -22,7 +11,7 @@ import { Signs, SIGNS_HEIGHT } from '../parts/Signs.tsx'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Warehouse } from '../parts/Warehouse.tsx'
 import { Consumers, Producers, Servers } from './Cast.tsx'
-import { FLOOR, type ReaderLayout, readerLayout, type Seating, SHELF } from './reader-layout.ts'
+import { FLOOR, type ReaderLayout, readerLayout, SHELF } from './reader-layout.ts'
 import { ReaderShelf } from './ReaderShelf.tsx'
 
 /** The newest records whose values the shelves can show. */
@@ -35,12 +24,8 @@ export function ReaderStage(props: LabProps<KafkaView>) {
   const shares = sharesOf(view, group)
   const owners = shares.map(({ owner }) => owner)
   const top = SIGNS_HEIGHT + (view.transactions === null ? 16 : 46)
-  // The lists are new in every frame.
-  const seating = JSON.stringify({ owners, others: seated(view).flatMap(({ id }) => (owners.includes(id) ? [] : id)) })
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) => readerLayout(room, all, top, JSON.parse(seating) as Seating),
-    [top, seating],
-  )
+  const others = seated(view).flatMap(({ id }) => (owners.includes(id) ? [] : id))
+  const layout = useLayout(readerLayout, { top, owners, others })
   return (
     <Scene
       {...props}
@@ -52,7 +37,7 @@ export function ReaderStage(props: LabProps<KafkaView>) {
         height: top + shares.length * SHELF + FLOOR * (narrow ? 2 : 1),
         isRigid: true,
       })}
-      message={(flight, laid) => lookOf(view, flight, laid as ReaderLayout)}
+      message={(flight, laid) => lookOf(view, flight, laid)}
       under={({ width, height, floor, hall, narrow }) => (
         <>
           <Warehouse {...{ width, height, floor }} unit={0.6} />
@@ -67,11 +52,7 @@ export function ReaderStage(props: LabProps<KafkaView>) {
           {view.transactions !== null && <Tabs {...props} mode="group" x={12} width={laid.width - 24} />}
           <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
             {shares.map((share, index) => (
-              <ReaderShelf
-                key={share.partition.id}
-                {...{ view, world, setWindow, group, share, index }}
-                layout={laid}
-              />
+              <ReaderShelf key={share.partition.id} {...props} {...{ group, share, index }} layout={laid} />
             ))}
           </Marks>
           <Producers {...{ view, world, group }} layout={laid} />

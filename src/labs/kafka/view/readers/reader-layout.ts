@@ -4,11 +4,9 @@ import {
   clamp,
   column,
   type Layout,
-  middleOf,
   type Point,
   type Room,
   row,
-  type Spot,
   type Standing,
 } from '../../../../ui/index.ts'
 import type { Shelf } from '../offsets/offset-layout.ts'
@@ -30,7 +28,9 @@ export interface ReaderLayout extends Layout, Room {
   stands: ReadonlyMap<ProcessId, Stand>
 }
 
-export interface Seating {
+interface Seating {
+  /** The room that the signs and tabs take. */
+  top: number
   /** For each partition. */
   owners: readonly (ProcessId | null)[]
   /** The consumers without a partition. */
@@ -42,12 +42,7 @@ export const SHELF = 102
 /** The least height of a row of figures. */
 export const FLOOR = 62
 
-export function readerLayout(
-  room: Room,
-  all: readonly Standing[],
-  top: number,
-  { owners, others }: Seating,
-): ReaderLayout {
+export function readerLayout(room: Room, { top, owners, others }: Seating, all: readonly Standing[]): ReaderLayout {
   const { width, height, narrow } = room
   const strip = clamp((height - top - owners.length * SHELF) / 2.4, FLOOR, narrow ? 84 : 92)
   const floor = height - strip * (narrow ? 2 : 1)
@@ -86,42 +81,28 @@ export function readerLayout(
   return { ...room, ...corner, floor: floor + strip * 0.3, hall, shelves, seats, stands, spots, hasSideLetters: true }
 }
 
-const spotOf = ({ x, y, size }: Stand, breadth: number): Spot => ({
-  x,
-  y: y - size / 2,
-  width: size * breadth,
-  height: size,
-})
+const spotOf = ({ x, y, size }: Stand, breadth: number) => ({ x, y: y - size / 2, width: size * breadth, height: size })
 
 /** The words stand beside a figure if they have room, and else below it. */
 function standsIn(box: Box, ids: readonly ProcessId[], fewest = 1): (readonly [ProcessId, Stand])[] {
   const cells = row(box, Math.max(fewest, ids.length))
-  return ids.map((id, i) => {
-    const cell = cells[i] ?? box
-    const { x } = middleOf(cell)
-    const y = cell.y + cell.height
-    const size = cell.height - 18
-    const indent = size + 30
-    return cell.width >= indent + 86
-      ? [
-          id,
-          {
-            x: cell.x + 20 + size / 2,
-            y: y - 8,
-            size,
-            words: { x: cell.x + indent, y: y - 40, width: cell.width - indent, anchor: 'start' },
-          },
-        ]
-      : [
-          id,
-          {
-            x,
-            y: y - 35,
-            size: Math.min(cell.height - 37, cell.width),
-            words: { x, y: y - 25, width: cell.width - 2, anchor: 'middle' },
-          },
-        ]
-  })
+  return ids.map((id, i) => [id, standIn(cells[i] ?? box)])
+}
+
+function standIn({ x: left, y: top, width, height }: Box): Stand {
+  const x = left + width / 2
+  const y = top + height
+  const size = height - 18
+  const indent = size + 30
+  if (width < indent + 86)
+    return {
+      x,
+      y: y - 35,
+      size: Math.min(height - 37, width),
+      words: { x, y: y - 25, width: width - 2, anchor: 'middle' },
+    }
+  const words = { x: left + indent, y: y - 40, width: width - indent, anchor: 'start' } as const
+  return { x: left + 20 + size / 2, y: y - 8, size, words }
 }
 
 function shelfIn(box: Box, narrow: boolean): Shelf {

@@ -1,19 +1,12 @@
 import { Appear, memoByValue, Presence } from '../../../../ui/index.ts'
-import type { KafkaView } from '../../view-model/view-types.ts'
 import { lostRecords } from '../../view-model/predict-crash.ts'
 import { latestOf, wordOf } from '../../view-model/names.ts'
 import { isSentAgain } from '../parts/board-lines.ts'
+import type { Shown } from '../parts/Clients.tsx'
 import { Parcel } from '../parts/Parcel.tsx'
-import type { RackLayout } from '../parts/rack-layout.ts'
 
 /** The latest lost record that no broker has any more lies in a bin. Before a wall, the clients need its place. */
-export function Bin({
-  view,
-  layout: { isRoomy, area, ground, unit, hasSideLetters },
-}: {
-  view: KafkaView
-  layout: RackLayout
-}) {
+export function Bin({ view, layout: { isRoomy, area, ground, unit, hasSideLetters } }: Shown) {
   const loss = latestOf(lostRecords(view).filter((one) => one.holders.length === 0 && !isSentAgain(view, one)))
   return (
     <Presence>
@@ -30,7 +23,7 @@ const Basket = memoByValue(function Basket({ unit, word }: { unit: number; word:
   return (
     <g aria-hidden="true" pointerEvents="none">
       <g transform={`translate(-3 ${-90 * unit}) rotate(-10)`}>
-        <Parcel word={word} hue={null} state="lost" width={Math.max(52, 70 * unit)} height={52 * unit} />
+        <Parcel word={word} state="lost" width={Math.max(52, 70 * unit)} height={52 * unit} />
       </g>
       <g transform={`scale(${unit})`}>
         <ellipse className="kafka-shade" rx={32} ry={5} />

@@ -3,6 +3,8 @@ import { shorten } from '../../../../kit/maelstrom.ts'
 import {
   type Box,
   Crown,
+  Label,
+  Machine,
   memoByValue,
   middleOf,
   Server,
@@ -20,7 +22,7 @@ import { nameOf, numbered, producerLetter, wordOf } from '../../view-model/names
 import type { Shown } from '../parts/Clients.tsx'
 import { Log, recordLabel } from '../parts/Log.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
-import { Figure, Sign, type SignProps } from '../parts/Rack.tsx'
+import { Sign, type SignProps } from '../parts/Rack.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 
 /** Each broker, with its copy of the chosen partition on its rack. */
@@ -69,19 +71,12 @@ function Broker({ view, world, layout, broker, rack }: Shown & { broker: BrokerV
     })) ?? []
   const leader = replicaOn(partition, partition.leader)
   const above = rack.slots[records.length]
+  const server = { id, label: describe(view, world, id), data: { 'data-leader': id === partition.leader || undefined } }
+  const sign = { sign: rack.sign, name: nameOf(id), short: id, roles: [...epochs, ...roles], tone } as const
   const isSilent = countdownOf(view, 'fence', id) !== undefined
   return (
     <>
-      <Keeper
-        server={{
-          id,
-          label: describe(view, world, id),
-          data: { 'data-leader': id === partition.leader || undefined },
-        }}
-        sign={{ sign: rack.sign, name: nameOf(id), short: id, roles: [...epochs, ...roles], tone }}
-        isDeposed={role === 'was replaced'}
-        place={rack.keeper}
-      />
+      <Keeper {...{ server, sign }} isDeposed={role === 'was replaced'} place={rack.keeper} />
       <Timeout
         view={view}
         of={id}
@@ -145,44 +140,30 @@ function Remark(props: RemarkProps) {
   const { wiped } = replica
   const gone = wiped && [wiped.count > 1 ? `${wiped.count} records` : `“${shorten(wordOf(wiped.last), 10)}”`, 'wiped']
   const lines = gone ?? (stranded ? [isRetried ? 'earlier try ↓' : 'never copied ↓'] : usual)
-  return lines.map((line, i) => (
-    <text
-      key={line}
-      className="kafka-remark mid"
-      data-good={isRetry || undefined}
-      x={x}
-      y={y + slot.height / 2 - 7 - (lines.length - 1 - i) * size * 1.1}
-      style={{ fontSize: size }}
-    >
-      {line}
-    </text>
-  ))
+  const look = { size, weight: 660, color: isRetry ? 'var(--ok)' : 'var(--bad)' }
+  return <Label text={lines.join('\n')} lines={2} from="last" x={x} y={y + slot.height / 2 - 12} {...look} />
 }
 
-/** The broker and its sign open the menu. The records on the rack are buttons of their own. */
-const Keeper = memoByValue(function Keeper(props: {
+interface KeeperProps {
   server: Omit<ServerProps, 'children' | 'spot'>
   sign: SignProps
   place: RackPlace['keeper']
   /** It still believes that it leads. */
   isDeposed: boolean
-}) {
-  const { server, sign, place, isDeposed } = props
+}
+
+/** The broker and its sign open the menu. The records on the rack are buttons of their own. */
+const Keeper = memoByValue(function Keeper({ server, sign, place, isDeposed }: KeeperProps) {
   const { x, y, size } = place
   const leads = sign.tone === 'leads'
+  const text = size > 50 ? server.id.slice(1) : ''
+  const face = leads ? 'happy' : sign.tone === 'warn' ? 'worried' : 'calm'
   return (
     <>
       <Sign {...sign} />
       <Server {...server} spot={{ x, y: y - size * 0.13, width: size * 0.96, height: size * 1.26 }}>
         <g transform={`translate(0 ${size * 0.13})`}>
-          <Figure
-            size={size}
-            color="var(--blue)"
-            text={size > 50 ? server.id.slice(1) : ''}
-            face={leads ? 'happy' : sign.tone === 'warn' ? 'worried' : 'calm'}
-            crowned={leads}
-            filled={leads}
-          />
+          <Machine {...{ size, text, face }} color="var(--blue)" crowned={leads} filled={leads} />
           {isDeposed && (
             <g transform="rotate(14)" opacity={0.55} data-deposed>
               <Crown y={-size * 0.53} size={size / 90} color="#b98a1c" />

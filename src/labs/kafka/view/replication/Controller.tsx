@@ -1,11 +1,9 @@
-import type { Status } from '../../../../kit/index.ts'
-import { type Box, Bubble, memoByValue, middleOf, type Point, Server, type Size } from '../../../../ui/index.ts'
+import { type Box, Bubble, Label, Machine, memoByValue, type Point, Server, type Size } from '../../../../ui/index.ts'
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
 import { describe } from '../describe.ts'
 import { nameOf } from '../../view-model/names.ts'
 import type { Shown } from '../parts/Clients.tsx'
 import type { RackLayout } from '../parts/rack-layout.ts'
-import { Figure } from '../parts/Rack.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 
 /** Whether the controller hangs from the ceiling, above all racks. */
@@ -31,47 +29,32 @@ export const powerOfCabin = ({ isRoomy, racks, corner }: RackLayout): Point | un
 
 /** While the old leader is down, it names the new one. */
 export function Controller({ view, world, layout }: Shown) {
-  const { id, status, brokers } = view.controller
+  const { id, brokers } = view.controller
   const partition = chosenPartition(view)
   const { leader, leaderEpoch } = partition
   const isElecting = replicaOn(partition, leader)?.status !== 'up'
   const box = layout.corner
   const hangs = isAloft(layout) && box.y < (layout.racks[0]?.box.y ?? 0)
   const hasChosen = !isElecting && leaderEpoch > 0 && brokers.some((one) => one.status === 'down')
+  const { x, y, width, height } = box
+  const clock = { x: x + width / 2, y: y + height + 22, text: layout.isRoomy ? 'election' : undefined }
+  const to = { x: x + width + 4, y: y + height / 2 - 10 }
   return (
     <>
       <Server id={id} label={describe(view, world, id)}>
-        <Cabin
-          width={box.width}
-          height={box.height}
-          {...{ status, isElecting }}
-          rise={hangs ? box.y - 5 * layout.unit : 0}
-        />
+        <Cabin {...{ width, height, isElecting }} rise={hangs ? y - 5 * layout.unit : 0} />
       </Server>
-      <Timeout
-        view={view}
-        timer="unclean"
-        of={id}
-        x={middleOf(box).x}
-        y={box.y + box.height + 22}
-        text={layout.isRoomy ? 'election' : undefined}
-      />
+      <Timeout view={view} timer="unclean" of={id} {...clock} />
       {hasChosen && hangs && (
-        <Bubble
-          to={{ x: box.x + box.width + 4, y: middleOf(box).y - 10 }}
-          side="right"
-          text={`${nameOf(leader ?? '')} leads now!`}
-          size={17 * layout.unit}
-          hue={7}
-        />
+        <Bubble to={to} side="right" text={`${nameOf(leader ?? '')} leads now!`} size={17 * layout.unit} hue={7} />
       )}
     </>
   )
 }
 
 /** A basket with its name. It hangs on two rods if they `rise` above it. */
-const Cabin = memoByValue(function Cabin(props: Size & { status: Status; isElecting: boolean; rise: number }) {
-  const { width, height, status, isElecting, rise } = props
+const Cabin = memoByValue(function Cabin(props: Size & { isElecting: boolean; rise: number }) {
+  const { width, height, isElecting, rise } = props
   const x = -width / 2
   const front = Math.max(22, height * 0.36)
   const sill = height / 2 - front
@@ -80,13 +63,9 @@ const Cabin = memoByValue(function Cabin(props: Size & { status: Status; isElect
   return (
     <>
       {rise > 0 && <path className="kafka-steel-shade" d={rods.join('')} />}
-      <g transform={`translate(0 ${sill - size * 0.04})`}>
-        <Figure size={size} color="var(--violet)" text="" face={isElecting ? 'calling' : 'calm'} status={status} />
-      </g>
+      <Machine y={sill - size * 0.04} size={size} color="var(--violet)" face={isElecting ? 'calling' : 'calm'} />
       <rect className="kafka-steel" x={x - 2} y={sill} width={width + 4} height={front + 1} rx={8} />
-      <text className="name mid" y={sill + front * 0.7} style={{ fontSize: Math.max(14, front * 0.55) }}>
-        Controller
-      </text>
+      <Label text="Controller" y={sill + front / 2} size={Math.max(14, front * 0.55)} weight={700} />
     </>
   )
 })

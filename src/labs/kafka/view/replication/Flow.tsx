@@ -1,24 +1,18 @@
-import { middleOf, type Route } from '../../../../ui/index.ts'
+import { along, middleOf, type Route } from '../../../../ui/index.ts'
 import type { ConsumerView, KafkaView, ProducerView } from '../../view-model/view-types.ts'
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
 import type { Shown } from '../parts/Clients.tsx'
 import { isCut } from '../parts/cut-sides.ts'
 import { Lane } from '../parts/Lane.tsx'
 import type { RackPlace, RackLayout } from '../parts/rack-layout.ts'
-import { along } from '../parts/routes.ts'
 
 /** From sign to sign, along one line above the racks. */
 export function copyRoute({ unit, narrow }: RackLayout, { sign: from }: RackPlace, { sign: to }: RackPlace): Route {
   const start = middleOf(from).x
   const end = middleOf(to).x
   const y = from.y - (narrow ? 20 : 44 * unit)
-  const corners = [
-    { x: start, y: from.y - 6 },
-    { x: start, y },
-    { x: end, y },
-    { x: end, y: to.y - 9 },
-  ]
-  return along(corners, 18 * unit)
+  const top = [start, end].map((x) => ({ x, y }))
+  return along([{ x: start, y: from.y - 6 }, ...top, { x: end, y: to.y - 9 }], 18 * unit)
 }
 
 /** The way of a record: from each producer to the leader, from there to the followers in sync, and to each consumer. */
@@ -36,13 +30,13 @@ export function Flow({ view, world, layout }: Shown) {
     return isMisled && isCut(world, producer, leader) ? beside : leader
   }
   const isCrowded = layout.narrow || layout.parties.size > 3
-  const ways = [
+  const ways: Way[] = [
     ...view.producers.flatMap((one) => [
-      wayOf(one.id, targetOf(one), 'sends'),
+      { from: one.id, to: targetOf(one), text: 'sends' },
       ...receiptWay(view, one, targetOf(one)),
     ]),
     ...isr.filter((one) => one !== leader && layout.isRoomy).map(copyWay),
-    ...view.consumers.map((one) => wayOf(sourceOf(one) ?? null, one.id, 'reads')),
+    ...view.consumers.map((one) => ({ from: sourceOf(one) ?? null, to: one.id, text: 'reads' })),
   ]
   function copyWay(to: string): Way {
     const isDue = (replicaOn(partition, to)?.end ?? 0) < (replicaOn(partition, leader)?.end ?? 0)
@@ -50,12 +44,12 @@ export function Flow({ view, world, layout }: Shown) {
   }
   const pitch = (layout.racks[1]?.box.x ?? 0) - (layout.racks[0]?.box.x ?? 0)
   const size = Math.max(14, 17 * layout.unit)
-  return ways.map(({ from, to, text, ...look }) => {
+  return ways.map(({ from, to, text, isDue = false, isReceipt }) => {
     if (!from || !to || [from, to].some((one) => replicaOn(partition, one)?.status === 'down')) return null
     const route = layout.route?.(from, to)
     const cut = isCut(world, from, to)
     const isCopy = isr.includes(to) && from === leader
-    if (!route || cut || (isCrowded && !isCopy) || (look.tone && layout.unit < 0.8)) return null
+    if (!route || cut || (isCrowded && !isCopy) || (isReceipt && layout.unit < 0.8)) return null
     const start = route(0)
     const end = route(1)
     const client = from.startsWith('w') ? start : end
@@ -63,13 +57,11 @@ export function Flow({ view, world, layout }: Shown) {
       ? { x: end.x + (Math.sign(start.x - end.x) * pitch) / 2, y: (layout.racks[0]?.box.y ?? 0) + size }
       : {
           x: client.x + size * (view.consumers.some(({ id }) => id === to) ? -5 : 5),
-          y: client.y + size * (look.tone ? 1.25 : -0.55),
+          y: client.y + size * (isReceipt ? 1.25 : -0.55),
         }
-    const label =
-      layout.racks.length <= 3 && (isCopy || (layout.unit >= 0.8 && layout.hasSideLetters))
-        ? { ...at, text, size }
-        : undefined
-    return <Lane key={from + to} {...{ route, label }} {...look} />
+    const isNamed = layout.racks.length <= 3 && (isCopy || (layout.unit >= 0.8 && layout.hasSideLetters))
+    const color = isReceipt ? 'var(--ok)' : undefined
+    return <Lane key={from + to} {...{ route, isDue, color }} label={isNamed ? { ...at, text, size } : undefined} />
   })
 }
 
@@ -78,10 +70,8 @@ interface Way {
   to: string | null
   text: string
   isDue?: boolean
-  tone?: 'receipt'
+  isReceipt?: true
 }
-
-const wayOf = (from: Way['from'], to: Way['to'], text: string): Way => ({ from, to, text })
 
 /** The way of the receipt for a producer's newest record, unless it wants none or has one from an earlier leader. An answer in flight draws its own. */
 function receiptWay(view: KafkaView, { id, requests }: ProducerView, from: Way['from']): Way[] {
@@ -90,5 +80,5 @@ function receiptWay(view: KafkaView, { id, requests }: ProducerView, from: Way['
   const isDue = last.state !== 'ok'
   const isAnswered = view.traffic.some(({ type }) => type === 'ack' || type === 'refusal')
   if (isAnswered || (!isDue && last.epoch !== chosenPartition(view).leaderEpoch)) return []
-  return [{ from, to: id, tone: 'receipt', isDue, text: isDue ? 'no ack yet' : 'ack' }]
+  return [{ from, to: id, isReceipt: true, isDue, text: isDue ? 'no ack yet' : 'ack' }]
 }

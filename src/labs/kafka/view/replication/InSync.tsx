@@ -44,22 +44,16 @@ export function ReplicationSigns({ view, world, layout, isBroken }: Shown & { is
   const hasSequences = useShows('sequences', false)
   const count = `${isr.length} of ${replicas.length}`
   const remark = isShort ? ', too few' : view.controller.status === 'up' ? '' : ', list frozen'
-  const signs = [
+  const inSync = [`In sync: ${count}${remark}`, `${count} in sync`, `${isr.length} in sync`]
+  const fate = `${loss?.acks === '0' ? 'sent' : 'acknowledged'}, then lost`
+  const lossWords = [`${mark} ${lost}: ${fate}`, `${mark} ${lost} ${isMany ? '' : 'is '}lost`]
+  const signs: (SignText | false)[] = [
     { text: [`acks=${acks}`] },
     hasMinimum &&
       (acks === 'all' || isShort) && { text: [`min.insync.replicas=${minInsync}`, `min.insync=${minInsync}`] },
     hasSequences && sequenceSign(partition),
-    hasBand && {
-      text: [`In sync: ${count}${remark}`, `${count} in sync`, `${isr.length} in sync`],
-      tone: isShort ? ('allowed' as const) : ('sync' as const),
-    },
-    loss !== undefined && {
-      text: [
-        `${mark} ${lost}: ${loss.acks === '0' ? 'sent' : 'acknowledged'}, then lost`,
-        `${mark} ${lost} ${isMany ? '' : 'is '}lost`,
-      ],
-      tone: isBroken ? ('broken' as const) : ('allowed' as const),
-    },
+    hasBand && { text: inSync, tone: isShort ? 'allowed' : 'sync' },
+    loss !== undefined && { text: lossWords, tone: isBroken ? 'broken' : 'allowed' },
     duplicateSign(partition),
     conflictSign(partition),
   ]

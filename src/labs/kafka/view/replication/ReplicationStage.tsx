@@ -1,16 +1,17 @@
-import { useCallback } from 'react'
 import type { Flying, ProcessId } from '../../../../kit/index.ts'
 import {
   type Gap,
   type LabProps,
   type Look,
-  type Placed as Standing,
+  reversed,
   type Room,
   type Route,
   Scene,
   StagePart,
+  type Standing,
   useAnswers,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
@@ -30,10 +31,8 @@ import {
   TABS_HEIGHT,
   unitOf,
 } from '../parts/rack-layout.ts'
-import { reversed } from '../parts/routes.ts'
 import { SIGNS_HEIGHT } from '../parts/Signs.tsx'
 import { Tabs } from '../parts/Tabs.tsx'
-import { Backdrop } from './Backdrop.tsx'
 import { Bin } from './Bin.tsx'
 import { Brokers } from './Brokers.tsx'
 import { Controller, cabinOf, powerOfCabin } from './Controller.tsx'
@@ -41,13 +40,15 @@ import { copyRoute, Flow } from './Flow.tsx'
 import { InSync, ReplicationSigns } from './InSync.tsx'
 import { Watermark } from './Watermark.tsx'
 import { wallPlanOf } from '../parts/cut-sides.ts'
+import { Warehouse } from '../parts/Warehouse.tsx'
+import { Rack } from '../parts/Rack.tsx'
 
 /** One partition: its copy on each broker, between the producers' receipts and what the consumers have read. */
 export function ReplicationStage(props: LabProps<KafkaView>) {
   const { view, world, setWindow } = props
   const tabs = view.partitions.length
   const brokers = view.controller.brokers.length
-  const layout = useLayout(tabs, wallPlanOf(world))
+  const layout = useLayout(layoutOf, { tabs, plan: wallPlanOf(world), hasGaps: useIsFreePlay() })
   const hasSequences = useShows('sequences', false)
   const answers = useAnswers()
   // The poem's records are no requests, so nobody judges them.
@@ -69,9 +70,11 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
       message={(flight) => lookOf(view, flight, hasSequences)}
       under={(laid) => (
         <>
-          <Backdrop layout={laid}>
-            <InSync view={view} world={world} layout={laid} />
-          </Backdrop>
+          <Warehouse {...laid} />
+          <InSync view={view} world={world} layout={laid} />
+          {laid.racks.map((rack) => (
+            <Rack key={rack.box.x} {...rack} />
+          ))}
           <Flow view={view} world={world} layout={laid} />
         </>
       )}
@@ -90,7 +93,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
           <ReplicationSigns view={view} world={world} layout={laid} isBroken={isBroken} />
           <Clients view={view} world={world} layout={laid} />
           <ClientSides world={world} layout={laid} />
-          <Bin view={view} layout={laid} />
+          <Bin view={view} world={world} layout={laid} />
         </>
       )}
     </Scene>
@@ -99,28 +102,15 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
 
 type WallPlan = ReturnType<typeof wallPlanOf>
 
-function useLayout(tabs: number, plan: WallPlan) {
-  const hasGaps = useIsFreePlay()
-  return useCallback(
-    (room: Room, processes: readonly Standing[]) => {
-      const laid = layoutOf(room, processes, tabs, plan)
-      return hasGaps && laid.isRoomy ? { ...laid, gaps: gapsOf(laid, processes) } : laid
-    },
-    [tabs, hasGaps, plan],
-  )
-}
+type Contents = { tabs: number; plan: WallPlan; hasGaps: boolean }
 
 /** Before a wall, the consumer joins the producer. A controller on the other side takes the consumer's place. */
 function bySide(layout: RackLayout, plan: WallPlan): RackLayout {
   const [near, far] = layout.parties.values()
   if (plan === 'whole' || plan === 'letters' || !layout.isRoomy || !near || !far)
     return { ...layout, corner: cabinOf(layout), hasSideLetters: true }
-  const places = divide(
-    { ...near, x: near.x - 14 * layout.unit, width: near.width + 20 * layout.unit },
-    2,
-    'y',
-    14,
-  ).toReversed()
+  const side = { ...near, x: near.x - 14 * layout.unit, width: near.width + 20 * layout.unit }
+  const places = divide(side, 2, 'y', 14).toReversed()
   const parties = new Map([...layout.parties.keys()].map((id, i) => [id, places[i] ?? near]))
   const corner =
     plan === 'left'
@@ -129,15 +119,13 @@ function bySide(layout: RackLayout, plan: WallPlan): RackLayout {
   return { ...layout, parties, corner }
 }
 
-function layoutOf(room: Room, processes: readonly Standing[], tabs: number, plan: WallPlan): RackLayout {
+function layoutOf(room: Room, { tabs, plan, hasGaps }: Contents, processes: readonly Standing[]): RackLayout {
   const brokers = idsOf(processes, 'b')
   // A high room has the controller above the racks, unless many tabs are in its way.
   const isHigh = unitOf(room) > 0.85 && tabs <= 4 && brokers.length <= 3
   const top = SIGNS_HEIGHT + (tabs > 1 ? TABS_HEIGHT : 0)
-  const layout = bySide(
-    rackLayout(room, processes, brokers.length, top, { headroom: isHigh ? 190 - top : 92, side: 208 }),
-    plan,
-  )
+  const margins = { headroom: isHigh ? 190 - top : 92, side: 208 }
+  const layout = bySide(rackLayout(room, processes, brokers.length, top, margins), plan)
   const racks = new Map(layout.racks.map((rack, i) => [brokers[i] as ProcessId, rack]))
   // A cut passes in front of a broker, unless the controller is there too.
   const boxOf = (rack: RackPlace) => {
@@ -164,7 +152,8 @@ function layoutOf(room: Room, processes: readonly Standing[], tabs: number, plan
     if (source && target) return copyRoute(layout, source, target)
     return back === undefined ? toBroker(from, to) : reversed(back)
   }
-  return { ...layout, area: { ...layout.area, y: 0, height: room.height }, spots, route, powerAt }
+  const gaps = hasGaps && layout.isRoomy && { gaps: gapsOf(layout, processes) }
+  return { ...layout, ...gaps, area: { ...layout.area, y: 0, height: room.height }, spots, route, powerAt }
 }
 
 /** Scissors on the floor between the brokers. The controller stays with the larger side. */

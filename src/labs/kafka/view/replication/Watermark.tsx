@@ -1,4 +1,14 @@
-import { clamp, Mark, memoByValue, middleOf, Move, useIsFreePlay, useShows } from '../../../../ui/index.ts'
+import {
+  boxAround,
+  clamp,
+  Label,
+  Mark,
+  memoByValue,
+  middleOf,
+  Move,
+  useIsFreePlay,
+  useShows,
+} from '../../../../ui/index.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
 import type { RackLayout } from '../parts/rack-layout.ts'
@@ -45,6 +55,8 @@ export function Watermark({ view, layout: { racks, isRoomy, unit } }: { view: Ka
   return <Line {...{ y, offset, gaps, spans, pointer, size }} tag={isBetween ? { ...tag, text } : null} />
 }
 
+const COLOR = 'var(--teal)'
+
 interface LineProps {
   y: number
   offset: number
@@ -57,30 +69,25 @@ interface LineProps {
 }
 
 const Line = memoByValue(function Line({ y, offset, gaps, spans, pointer, size, tag }: LineProps) {
+  const look = { size, weight: 640, color: COLOR }
   const width = size * (Math.max(...(tag?.text ?? ['']).map(({ length }) => length)) * 0.5 + 1.1)
   return (
     <Move x={0} y={y}>
-      <Mark
-        id="watermark"
-        label={`High watermark: ${offset}`}
-        className="kafka-watermark"
-        data={{ 'data-offset': offset }}
-        onPress={() => toggleSelection({ type: 'mark' })}
-      >
-        <path d={gaps} strokeWidth={2.5} strokeDasharray="1 7" />
-        <path d={spans} strokeWidth={size * 0.44} />
-        {pointer && <path d={pointer} strokeWidth={2} />}
-        {tag && <rect x={tag.x - width / 2} y={tag.y - size * 1.5} width={width} height={size * 3} rx={9} />}
+      <Mark id="watermark" label={`High watermark: ${offset}`} onPress={() => toggleSelection({ type: 'mark' })}>
+        <g fill="none" stroke={COLOR} strokeLinecap="round">
+          <path d={gaps} strokeWidth={2.5} strokeDasharray="1 7" />
+          <path d={spans} strokeWidth={size * 0.44} />
+          {pointer && <path d={pointer} strokeWidth={2} />}
+        </g>
+        {tag && <rect {...boxAround(tag, width / 2, size * 1.5)} rx={9} fill="transparent" />}
         {tag?.text.map((line, i) => (
-          <text
+          <Label
             key={line}
-            className="mid"
+            text={line}
             x={tag.x}
-            y={tag.y + size * (tag.y < 0 ? 1.2 * i - 0.26 : 1.7 * i - 0.55)}
-            style={{ fontSize: size }}
-          >
-            {line}
-          </text>
+            y={tag.y + size * (tag.y < 0 ? 1.2 * i - 0.61 : 1.7 * i - 0.9)}
+            {...look}
+          />
         ))}
       </Mark>
     </Move>

@@ -1,5 +1,5 @@
-import type { Point, Size } from '../../../../ui/index.ts'
-import { Parcel, type ParcelLook } from '../parts/Parcel.tsx'
+import { boxAround, clamp, Cross, Label, type Point, type Size, Stroke } from '../../../../ui/index.ts'
+import { Parcel, type ParcelProps } from '../parts/Parcel.tsx'
 import { isBoot, PAINTS } from '../../view-model/boots.ts'
 
 const OUTLINE = 'M-36-100h50l-2 50q1 10 14 14l12 4q12 5 12 22v4h-88v-24q3-30 2-70z'
@@ -8,31 +8,16 @@ const OUTLINE = 'M-36-100h50l-2 50q1 10 14 14l12 4q12 5 12 22v4h-88v-24q3-30 2-7
 export function Boot({ x, y, size, value, isMissing }: Point & { size: number; value: string; isMissing?: boolean }) {
   const [colour = '', side] = value.split(' ')
   const scale = size / 100
+  const place = `translate(${x} ${y}) scale(${side === 'left' ? -scale : scale} ${scale}) translate(-6 0)`
+  const cuff = `color-mix(in oklab, ${PAINTS[colour]} 78%, #402000)`
   return (
-    <g
-      className="kafka-boot"
-      transform={`translate(${x} ${y}) scale(${side === 'left' ? -scale : scale} ${scale}) translate(-6 0)`}
-    >
+    <g className="kafka-boot" transform={place}>
       <path d={OUTLINE} style={{ color: PAINTS[colour] }} data-missing={isMissing || undefined} />
       {!isMissing && (
         <>
           <path d="M-36-84h13q1 40-2 74h-13v-20q3-24 2-54" opacity={0.12} />
-          <path
-            d="M2-76l-1 24M26-27q10 2 13 8"
-            fill="none"
-            stroke="#fff"
-            strokeWidth={5}
-            strokeLinecap="round"
-            opacity={0.55}
-          />
-          <rect
-            x={-39}
-            y={-101}
-            width={56}
-            height={15}
-            rx={5}
-            style={{ fill: `color-mix(in oklab, ${PAINTS[colour]} 78%, #402000)` }}
-          />
+          <Stroke d="M2-76l-1 24M26-27q10 2 13 8" color="#fff" width={5} opacity={0.55} />
+          <rect x={-39} y={-101} width={56} height={15} rx={5} style={{ fill: cuff }} />
           <path d="M-39-11h90v7q0 4-4 4h-48l-4-5h-8v5h-22q-4 0-4-4z" fill="#4a3b36" />
         </>
       )}
@@ -41,43 +26,39 @@ export function Boot({ x, y, size, value, isMissing }: Point & { size: number; v
 }
 
 /** A record of a run with transactions: the sign of a marker, a boot, or any other parcel. */
-export function Goods(props: ParcelLook & Size) {
-  const { word, width, height, state } = props
-  if (state === 'marker') return <Sign {...{ word, width, height }} />
+export function Goods(props: ParcelProps) {
+  const { word, y = 0, width, height, state } = props
+  if (state === 'marker') return <Sign {...{ word, width, height }} ground={y + height / 2} />
   if (!isBoot(word)) return <Parcel {...props} />
   const Shape = state === 'aborted' ? AbortedBoot : Boot
-  return <Shape x={0} y={height / 2} size={Math.min(height * 0.7, width * 0.9)} value={word} />
+  return <Shape x={0} y={y + height / 2} size={Math.min(height * 0.7, width * 0.9)} value={word} />
 }
 
 export function AbortedBoot(props: Point & { size: number; value: string }) {
   const { x, y, size } = props
-  const cross = size * 0.7
   return (
-    <g className="kafka-aborted-boot">
-      <Boot {...props} />
-      <path
-        className="kafka-crossed"
-        d={`M${x - cross / 2} ${y - (size + cross) / 2}l${cross} ${cross}m0 ${-cross}l${-cross} ${cross}`}
-        strokeWidth={Math.max(2.5, size / 13)}
-      />
-    </g>
+    <>
+      <g opacity={0.35}>
+        <Boot {...props} />
+      </g>
+      <Cross x={x} y={y - size / 2} r={size * 0.35} color="var(--violet)" width={Math.max(2.5, size / 13)} />
+    </>
   )
 }
 
+export const markerColor = (marker: string): string => (marker === 'commit' ? 'var(--ok)' : 'var(--violet)')
+
 /** A sign that stands on the shelf. */
-function Sign({ word, width, height }: Size & { word: string }) {
-  const font = Math.max(14, Math.min(19, height * 0.34, width / 5.2))
-  const half = Math.min(width / 2, font * 2.2)
-  const ground = height / 2
-  const y = Math.max(0, height / 2 - font * 2.7)
+function Sign({ word, width, height, ground }: Size & { word: string; ground: number }) {
+  const size = clamp(Math.min(height * 0.34, width / 5.2), 14, 19)
+  const y = ground - Math.min(height / 2, size * 2.7)
+  const box = boxAround({ x: 0, y }, Math.min(width / 2, size * 2.2), size * 0.95)
   return (
-    <g className={`kafka-marker kafka-${word}`}>
+    <>
       <path className="kafka-wood-shade" d={`M-2.5 ${y}h5V${ground - 4}h11v4h-27v-4h11z`} />
-      <rect x={-half} y={y - font * 0.95} width={2 * half} height={font * 1.9} rx={7} />
-      <text className="mid" y={y + font * 0.33} style={{ fontSize: font }}>
-        {word}
-      </text>
-    </g>
+      <rect {...box} rx={7} fill={markerColor(word)} />
+      <Label text={word} {...{ y, size }} weight={700} color="var(--on-strong)" />
+    </>
   )
 }
 

@@ -1,7 +1,8 @@
-import { Appear, type Box, inset, middleOf, Presence } from '../../../../ui/index.ts'
+import { Appear, type Box, Label, middleOf, Presence } from '../../../../ui/index.ts'
 import { divide } from '../parts/rack-layout.ts'
 import { AbortedBoot, Boot } from './Boot.tsx'
 import { SIDES } from '../../view-model/boots.ts'
+import { Frame, frameOf } from '../parts/Board.tsx'
 
 export interface Pair {
   colour: string
@@ -19,27 +20,10 @@ export const isHarmful = ({ aborted = [] }: Pair): boolean => aborted.length > 0
 
 /** A wall cabinet with a ledge for each pair of boots. */
 export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pairs: readonly Pair[] }) {
-  const [frame, head] = box.height > 200 ? [9, 28] : [4, 22]
-  const inner = inset(box, frame)
-  const ledges = divide(
-    { ...inner, y: inner.y + head, height: inner.height - head },
-    pairs.length,
-    box.height < 110 ? 'x' : 'y',
-    0,
-  )
+  const ledges = divide(frameOf(box).body, pairs.length, box.height < 110 ? 'x' : 'y', 0)
   return (
     <>
-      <rect className="kafka-shade" {...box} y={box.y + 5} rx={10} />
-      <rect className="kafka-wood-shade" {...box} rx={10} />
-      <rect className="kafka-back" {...inner} rx={5} />
-      <text
-        className="title mid"
-        x={middleOf(box).x}
-        y={inner.y + head * 0.78}
-        style={{ fontSize: head > 22 ? 17 : 14 }}
-      >
-        {heading}
-      </text>
+      <Frame {...{ box, heading }} surface="kafka-back" />
       {pairs.map((pair, i) => (
         <Ledge key={pair.colour} {...pair} box={ledges[i] as Box} />
       ))}
@@ -48,12 +32,19 @@ export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pa
 }
 
 function Ledge({ box, ...pair }: Pair & { box: Box }) {
-  const { colour, boots, aborted, outcome, note } = pair
+  const { colour, boots, aborted, outcome, note = '' } = pair
   const color = outcome !== 'half' ? 'var(--ok)' : isHarmful(pair) ? 'var(--warn)' : 'var(--notice)'
   const hasWord = outcome !== null && box.width > 180
   const size = Math.min(box.height - 16, box.width * (box.width > 180 ? (hasWord ? 0.235 : 0.28) : 0.44))
   const x = hasWord ? box.x + size * 1.1 + 8 : middleOf(box).x
   const y = box.y + box.height - 6
+  const words = { x: box.x + box.width - 7, anchor: 'end' } as const
+  const verdict = {
+    text: outcome === 'half' ? 'only one' : (outcome ?? ''),
+    size: Math.max(14, size * 0.38),
+    weight: 680,
+    color,
+  }
   return (
     <>
       <rect className="kafka-wood" x={box.x} y={y} width={box.width} height={6} />
@@ -72,21 +63,8 @@ function Ledge({ box, ...pair }: Pair & { box: Box }) {
             </Appear>
           ))}
       </Presence>
-      {hasWord && (
-        <text
-          className="end"
-          x={box.x + box.width - 7}
-          y={y - 12}
-          style={{ fontSize: Math.max(14, size * 0.38), fontWeight: 680, fill: color }}
-        >
-          {outcome === 'half' ? 'only one' : outcome}
-        </text>
-      )}
-      {hasWord && box.width > 215 && (
-        <text className="note end" x={box.x + box.width - 7} y={y - 36} style={{ fontSize: 14 }}>
-          {note}
-        </text>
-      )}
+      {hasWord && <Label {...words} {...verdict} y={y - 18} />}
+      {hasWord && box.width > 215 && <Label {...words} text={note} y={y - 41} size={14} color="var(--dim)" />}
     </>
   )
 }

@@ -4,10 +4,12 @@ import {
   Cloud,
   type Face,
   Label,
+  Machine,
   Mark,
   memoByValue,
   type Point,
   Server,
+  Stroke,
   textWidth,
   useScene,
 } from '../../../../ui/index.ts'
@@ -19,7 +21,6 @@ import type { BoardLine } from '../parts/board-lines.ts'
 import { Board } from '../parts/Board.tsx'
 import type { Shown } from '../parts/Clients.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
-import { Figure } from '../parts/Rack.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 import { isShop } from '../../view-model/boots.ts'
 import { decisionsIn } from '../../view-model/decisions.ts'
@@ -42,31 +43,22 @@ export function Coordinator({ view, world, layout, log, place }: Shown & { log: 
   const isRoomy = layout.unit >= 0.7 && place.box.width > 180
   // A low room has space for the log or the bubble.
   const hasLog = isRoomy || (place.box.width >= 130 && y - size * 0.8 - place.sign.y > 120)
+  const sign = place.box.width < 100 ? 'txns' : 'Coordinator'
+  const host = isListed && size > 70 ? (log.leader === null ? 'offline' : `on ${nameOf(id)}`) : ''
+  const top = y + size * 0.04
+  const bubble = { to: { x, y: y - size * 0.8 }, size: Math.max(14, 18 * layout.unit), maxWidth: place.box.width }
+  const clock = { x: x + size * 0.62 + 24, y: y - size * 0.56, text: layout.narrow ? undefined : 'timeout' }
   const face = entry.endsWith('Commit') ? 'happy' : entry.endsWith('Abort') ? 'calling' : 'calm'
   return (
     <>
       <Keeper {...{ id, status, face, place, isListed }} label={describe(view, world, id)} />
-      <Desk
-        x={x}
-        y={y + size * 0.04}
-        size={size}
-        height={layout.ground - y - size * 0.04}
-        sign={place.box.width < 100 ? 'txns' : 'Coordinator'}
-        host={isListed && size > 70 ? (log.leader === null ? 'offline' : `on ${nameOf(id)}`) : ''}
-      />
+      <Desk {...{ x, size, sign, host }} y={top} height={layout.ground - top} />
       {hasLog && (isListed || entry !== '') && (
         <Decisions place={place} lines={linesOf(view, isListed && isUndecided(log))} />
       )}
-      {status === 'up' && text !== '' && (isRoomy || !hasLog) && (
-        <Bubble
-          to={{ x, y: y - size * 0.8 }}
-          text={text}
-          size={Math.max(14, 18 * layout.unit)}
-          maxWidth={place.box.width}
-          hue={7}
-        />
-      )}
-      <Troubles {...{ view, world, layout, id, place }} />
+      {status === 'up' && text !== '' && (isRoomy || !hasLog) && <Bubble {...bubble} text={text} hue={7} />}
+      <Timeout view={view} timer="abort" of={id} {...clock} />
+      <Side world={world} of={id} x={x - size * 0.56} y={y - size * 0.4} />
     </>
   )
 }
@@ -98,11 +90,7 @@ function Keeper({ id, status, label, face, place, isListed }: KeeperProps) {
   const { open } = useScene()
   const { x, y, size } = place.keeper
   const spot = { x, y: y - size / 4, width: size, height: size / 2 }
-  const figure = (
-    <g transform={`translate(0 ${size / 4})`}>
-      <Figure size={size} color="var(--violet)" text="" face={face} status={status} />
-    </g>
-  )
+  const figure = <Machine y={size / 4} {...{ size, face, status }} color="var(--violet)" />
   const openMenu = (element: Element) => {
     const { right, top } = element.getBoundingClientRect()
     open(id, { x: right, y: top })
@@ -116,32 +104,10 @@ function Keeper({ id, status, label, face, place, isListed }: KeeperProps) {
   )
 }
 
-/** The time left for an open transaction, and the side of a cut. */
-function Troubles({ view, world, layout, id, place }: Shown & { id: string; place: RackPlace }) {
-  const { x, y, size } = place.keeper
-  const text = layout.narrow ? undefined : 'timeout'
-  return (
-    <>
-      <Timeout view={view} timer="abort" of={id} x={x + size * 0.62 + 24} y={y - size * 0.56} text={text} />
-      <Side world={world} of={id} x={x - size * 0.56} y={y - size * 0.4} />
-    </>
-  )
-}
-
-const Decisions = memoByValue(function Decisions({
-  place: { keeper, sign },
-  lines,
-}: {
-  place: RackPlace
-  lines: readonly BoardLine[]
-}) {
-  const width = Math.max(130, keeper.size * 1.88)
-  const box = {
-    x: keeper.x - width / 2,
-    y: sign.y,
-    width,
-    height: Math.max(112, keeper.size * 1.02),
-  }
+const Decisions = memoByValue(function Decisions({ place, lines }: { place: RackPlace; lines: readonly BoardLine[] }) {
+  const { x, size } = place.keeper
+  const width = Math.max(130, size * 1.88)
+  const box = { x: x - width / 2, y: place.sign.y, width, height: Math.max(112, size * 1.02) }
   return <Board box={box} surface="slate" heading="Coordinator’s log" lines={lines} />
 })
 
@@ -159,7 +125,7 @@ const Window = ({ place: { keeper, sign } }: { place: RackPlace }) => (
     <rect x={-80} width={160} height={190} fill="var(--scene-sky)" />
     <Cloud x={-12} y={70} size={0.8} />
     <path d="M-80 190v-30q40-30 85-10t75-6v46z" fill="var(--scene-leaf)" opacity={0.55} />
-    <path className="kafka-window" d="M-80 0h160v190h-160zM0 0v190M-80 95h160M-88 193h176" />
+    <Stroke d="M-80 0h160v190h-160zM0 0v190M-80 95h160M-88 193h176" color="light-dark(#fff, #384757)" width={7} />
   </g>
 )
 
@@ -178,9 +144,7 @@ const Desk = memoByValue(function Desk(props: Point & { size: number; height: nu
       <rect className="kafka-wood-shade" x={-half - 6} width={2 * half + 12} height={size * 0.1} rx={4} />
       <g className="kafka-sign">
         <rect x={-wide / 2} y={height * 0.56 - font - lift / 2} width={wide} height={font * 2 + lift * 1.5} rx={6} />
-        <text className="name mid" y={height * 0.56 + font * 0.35 - lift} style={{ fontSize: font }}>
-          {sign}
-        </text>
+        <Label text={sign} y={height * 0.56 - lift} size={font} weight={700} />
         <Label text={host} y={height * 0.56 + font * 0.35 + 5} size={14} />
       </g>
     </g>

@@ -1,11 +1,10 @@
 import { plural, sidesOf } from '../../../../kit/index.ts'
-import { Label, Server, Wall } from '../../../../ui/index.ts'
+import { Label, Machine, Server, Wall } from '../../../../ui/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import { partitionName, spell } from '../../view-model/names.ts'
 import type { PartitionView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import type { Shown } from '../parts/Clients.tsx'
-import { Figure } from '../parts/Rack.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 import { hostPitch } from './transaction-layout.ts'
 
@@ -26,19 +25,15 @@ export function Hosts({ view, world, layout, logs }: Props) {
       width: hostPitch(layout.width, servers.length) - 82,
       anchor: 'start',
     } as const
+    const state =
+      status === 'up' ? { text: roles } : { text: status === 'down' ? 'crashed' : status, color: 'var(--fault)' }
     return (
       <g key={id}>
         <Server id={id} label={describe(view, world, id)}>
-          <Figure color={color} size={spot.r * 1.8} face="calm" text="" />
+          <Machine color={color} size={spot.r * 1.8} />
         </Server>
         <Label {...words} text={spell(id, view)} y={spot.y - 9} size={17} weight={680} />
-        <Label
-          {...words}
-          text={status === 'up' ? roles : status === 'down' ? 'crashed' : status}
-          y={spot.y + 13}
-          size={14}
-          color={status === 'up' ? undefined : 'var(--fault)'}
-        />
+        <Label {...words} {...state} y={spot.y + 13} size={14} />
         <Timeout view={view} of={id} timer="fence" x={words.x + 94} y={spot.y - 12} />
       </g>
     )
@@ -66,14 +61,7 @@ export function Walls({ world, layout, logs }: Props) {
     const right = row[i + 1]
     if (right === undefined || right.side === left.side || Math.min(left.side, right.side) < 0) return null
     const x = (left.x + left.width + right.x) / 2
-    return (
-      <Wall
-        key={x}
-        line={[
-          { x, y: left.y },
-          { x, y: ground + 8 },
-        ]}
-      />
-    )
+    const top = { x, y: left.y }
+    return <Wall key={x} line={[top, { x, y: ground + 8 }]} />
   })
 }

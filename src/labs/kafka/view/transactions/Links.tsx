@@ -1,4 +1,14 @@
-import { type Box, memoByValue, middleOf, pathOf, type Point, type Route, straight } from '../../../../ui/index.ts'
+import {
+  type Box,
+  memoByValue,
+  middleOf,
+  pathOf,
+  type Point,
+  reversed,
+  type Route,
+  straight,
+  Stroke,
+} from '../../../../ui/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import type { ConsumerView, PartitionView, ProducerView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
@@ -6,9 +16,10 @@ import type { Shown } from '../parts/Clients.tsx'
 import { isCut } from '../parts/cut-sides.ts'
 import { Lane } from '../parts/Lane.tsx'
 import { laneRoute, type RackPlace, type RackLayout } from '../parts/rack-layout.ts'
-import { reversed } from '../parts/routes.ts'
 import { newestColour } from '../../view-model/boots.ts'
 import { around, heldOn, shelve } from './shelves.ts'
+import { markerColor } from './Boot.tsx'
+import { STEEL } from './Cage.tsx'
 
 /** From a client to a rack. */
 export const routeOf = (layout: RackLayout, client: string, { box }: RackPlace) =>
@@ -48,7 +59,7 @@ export function Links({ view, world, logs, layout }: Shown & { logs: readonly Pa
     return (
       <g key={log.id}>
         {from && newest && last?.cell.marker && decision.endsWith(last.cell.marker) && (
-          <Lane tone={last.cell.marker} route={markerRoute(from, rack, last.shelf)} />
+          <Lane color={markerColor(last.cell.marker)} route={markerRoute(from, rack, last.shelf)} />
         )}
         {from && cage && <Chain from={from.keeper} to={cage} />}
         {[...view.producers, ...view.consumers].map((client) => {
@@ -69,16 +80,12 @@ const Chain = memoByValue(function Chain({ from, to }: { from: Point & { size: n
   const line = straight(start, { x: middleOf(to).x - (way * to.width) / 2, y: middleOf(to).y + from.size * 0.04 })
   const d = pathOf((share) => ({ x: line(share).x, y: line(share).y + from.size * 0.3 * share * (1 - share) }))
   const link = from.size / 14
+  const dash = `${link * 0.7} ${link * 1.5}`
   return (
-    <g className="kafka-chain" aria-hidden="true">
-      <path d={d} strokeWidth={link * 0.4} />
-      <path d={d} strokeWidth={link * 1.1} strokeDasharray={`${link * 0.7} ${link * 1.5}`} />
-      <path
-        d={d}
-        strokeWidth={link * 0.4}
-        strokeDasharray={`${link * 0.7} ${link * 1.5}`}
-        stroke="var(--scene-wall-cool)"
-      />
+    <g aria-hidden="true">
+      <Stroke d={d} color={STEEL} width={link * 0.4} />
+      <Stroke {...{ d, dash }} color={STEEL} width={link * 1.1} />
+      <Stroke {...{ d, dash }} color="var(--scene-wall-cool)" width={link * 0.4} />
     </g>
   )
 })

@@ -5,7 +5,6 @@ import type { CellView, KafkaView, PartitionView } from '../../view-model/view-t
 import { shownCopy } from '../../view-model/chosen.ts'
 import { nameOf, partitionName, wordOf } from '../../view-model/names.ts'
 import { Log, recordLabel } from '../parts/Log.tsx'
-import type { ParcelLook } from '../parts/Parcel.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
 import { Sign } from '../parts/Rack.tsx'
 import { showReplicas } from '../selection.ts'
@@ -34,6 +33,7 @@ export function PartitionRack(props: LabProps<KafkaView> & { partition: Partitio
   const side = !isFreePlay && isShop(view) && sign.width > 84 ? SIDES[Number(id.slice(1))] : undefined
   const host = isDown ? '' : sign.width < 96 ? leader : nameOf(leader)
   const offline = isFreePlay && leader !== null ? [`${nameOf(leader)} is down`, 'offline'] : ['offline']
+  const records = shelved.map(({ cell }) => recordOf(cell, highWatermark))
   const roles = isDown ? offline : side ? [`${side} boots`, 'boots'] : [`on ${host}`, host.split(' ').at(-1) ?? '']
   return (
     <>
@@ -44,23 +44,11 @@ export function PartitionRack(props: LabProps<KafkaView> & { partition: Partitio
         partition={id}
         slots={shelved.map(({ place }) => place)}
         Shape={Goods}
-        records={shelved.map(({ cell }) => ({
-          offset: cell.offset,
-          epoch: cell.epoch,
-          label: labelOf(cell),
-          ...lookOf(cell, highWatermark),
-        }))}
+        records={records}
       />
       {isPaired(view) && bars}
       {above && (
-        <Label
-          text={['stuck behind ↓', 'stuck ↓', '']}
-          {...middleOf(above)}
-          width={above.width}
-          size={17}
-          weight={700}
-          color="var(--notice)"
-        />
+        <Label text={['stuck behind ↓', 'stuck ↓', '']} box={above} size={17} weight={700} color="var(--notice)" />
       )}
       <Mark id={id} label={`Show the replicas of ${id}`} onPress={open}>
         <Sign sign={sign} name={partitionName(id)} short={id} roles={roles} tone={isDown ? 'bad' : 'plain'} />
@@ -83,21 +71,19 @@ function Gaps({ view, rack, side }: { view: KafkaView; rack: RackPlace; side: st
       <g key={value}>
         <Boot x={x} y={shelf.y + shelf.height - 3} {...{ size, value }} isMissing />
         {shelf.height > 64 && shelf.width > 90 && (
-          <text className="note mid" x={x} y={shelf.y + shelf.height * 0.2} style={{ fontSize: 14 }}>
-            never sent
-          </text>
+          <Label text="never sent" x={x} y={shelf.y + shelf.height * 0.2 - 5} size={14} color="var(--dim)" />
         )}
       </g>
     )
   })
 }
 
-const labelOf = (cell: CellView): string =>
-  recordLabel(cell, cell.marker !== null && 'marker', cell.transaction !== null && `transaction ${cell.transaction}`)
-
-function lookOf({ offset, value, marker, transaction, transactionName }: CellView, highWatermark: number): ParcelLook {
-  if (marker !== null) return { word: marker, hue: null, state: 'marker' }
+function recordOf(cell: CellView, highWatermark: number) {
+  const { offset, epoch, value, marker, transaction, transactionName } = cell
+  const label = recordLabel(cell, marker !== null && 'marker', transaction !== null && `transaction ${transaction}`)
+  if (marker !== null) return { offset, epoch, label, word: marker, state: 'marker' } as const
   const isOpen = transaction === 'open' || offset >= highWatermark
+  const state = transaction === 'aborted' ? 'aborted' : isOpen ? 'open' : 'solid'
   const hue = transactionName === null ? null : transactionHue(transactionName)
-  return { word: wordOf(value), hue, state: transaction === 'aborted' ? 'aborted' : isOpen ? 'open' : 'solid' }
+  return { offset, epoch, label, word: wordOf(value), hue, state } as const
 }

@@ -2,7 +2,7 @@ import { memoByValue } from '../../../../ui/index.ts'
 import type { ConsumerView, KafkaView, ProducerView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { Clients, partyOf, type Shown } from '../parts/Clients.tsx'
-import { boardIn, isTall, Party, type PartyProps, type Speech } from '../parts/Party.tsx'
+import { boardIn, isTall, Party, type PartyProps, type Saying } from '../parts/Party.tsx'
 import { isAbandoned, isShop, newestColour, shownColours, SIDES, storedValues } from '../../view-model/boots.ts'
 import { Cabinet, isHarmful, type Pair } from './Cabinet.tsx'
 
@@ -47,6 +47,7 @@ function received(view: KafkaView, { recent }: ConsumerView, colour: string): Pa
   }
 }
 
+const WRONG = 'var(--warn)'
 const ORDERS: Readonly<Record<string, string>> = {
   open: 'My transaction is open.',
   committing: 'Commit!',
@@ -54,24 +55,25 @@ const ORDERS: Readonly<Record<string, string>> = {
 }
 
 /** The producer says where its transaction stands. */
-function orderOf(view: KafkaView, { isFenced }: ProducerView): Speech {
-  if (isFenced) return { mood: 'worried', says: 'I am fenced off.', isBad: true }
+function orderOf(view: KafkaView, { isFenced }: ProducerView): Saying {
+  if (isFenced) return { mood: 'worried', text: ['I am fenced off.'], color: WRONG }
   const state = view.transactions?.latest.at(-1)?.state ?? ''
   const isComplete = pairOf(newestColour(view)).every((boot) => storedValues(view).includes(boot))
   const says = state === 'open' && isComplete ? 'Both are sent.' : ORDERS[state]
-  return says === undefined ? { mood: 'calm' } : { mood: 'happy', says }
+  return says === undefined ? { mood: 'calm' } : { mood: 'happy', text: [says] }
 }
 
-function commentOf(view: KafkaView, consumer: ConsumerView): Speech {
+function commentOf(view: KafkaView, consumer: ConsumerView): Saying {
   const pair = received(view, consumer, newestColour(view))
   const { outcome } = pair
-  if (outcome === 'half') return { mood: 'worried', says: 'Only one boot?', isBad: isHarmful(pair) }
+  if (outcome === 'half')
+    return { mood: 'worried', text: ['Only one boot?'], color: isHarmful(pair) ? WRONG : undefined }
   const cells = cellsOf(view, newestColour(view))
   const isAborted = cells.some(({ value }) =>
     cells.every((one) => one.value !== value || one.transaction === 'aborted'),
   )
-  if (outcome === 'both' && isAborted) return { mood: 'worried', says: 'An aborted boot?', isBad: true }
-  return outcome === 'both' ? { mood: 'happy', says: 'A whole pair!' } : { mood: 'calm' }
+  if (outcome === 'both' && isAborted) return { mood: 'worried', text: ['An aborted boot?'], color: WRONG }
+  return outcome === 'both' ? { mood: 'happy', text: ['A whole pair!'] } : { mood: 'calm' }
 }
 
 const Shopper = memoByValue(function Shopper(props: PartyProps & { heading: string; pairs: readonly Pair[] }) {

@@ -1,15 +1,14 @@
-import { memo, useCallback } from 'react'
 import type { Flying } from '../../../../kit/index.ts'
 import {
   answerBubble,
   type Box,
   type LabProps,
   type Look,
-  type Placed as Standing,
-  type Room,
+  reversed,
   Scene,
   useAnswers,
   useIsFreePlay,
+  useLayout,
 } from '../../../../ui/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
@@ -18,13 +17,12 @@ import { Chips, hasServerFault } from '../parts/Chips.tsx'
 import { isCut } from '../parts/cut-sides.ts'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { recordsLook } from '../parts/look.ts'
-import { type RackLayout, TABS_HEIGHT } from '../parts/rack-layout.ts'
+import { TABS_HEIGHT } from '../parts/rack-layout.ts'
 import { Rack } from '../parts/Rack.tsx'
-import { reversed } from '../parts/routes.ts'
 import { Signs, SIGNS_HEIGHT, type SignText } from '../parts/Signs.tsx'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Warehouse } from '../parts/Warehouse.tsx'
-import { bootIcon } from './Boot.tsx'
+import { bootIcon, markerColor } from './Boot.tsx'
 import { isBoot, PAINTS } from '../../view-model/boots.ts'
 import { Coordinator } from './Coordinator.tsx'
 import { Hosts, Walls } from './Hosts.tsx'
@@ -49,14 +47,9 @@ export function TransactionStage(props: LabProps<KafkaView>) {
   const desk = logs.findIndex(({ id }) => id === TXNS)
   const hasTabs = view.groups.length > 0 || count < view.partitions.length
   const top = SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT : 0)
-  const paired = isPaired(view)
   const signs = useSigns(world.config as KafkaConfig)
   const hasChips = useIsFreePlay() || hasServerFault(world)
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) =>
-      transactionLayout(room, all, { count, desk, tabs: top, isPaired: paired, hasChips }),
-    [count, desk, top, paired, hasChips],
-  )
+  const layout = useLayout(transactionLayout, { count, desk, tabs: top, isPaired: isPaired(view), hasChips })
   return (
     <Scene
       {...props}
@@ -64,10 +57,11 @@ export function TransactionStage(props: LabProps<KafkaView>) {
       className="kafka"
       layout={layout}
       least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: 300 })}
-      message={(flight, laid) => lookOf({ view, world, layout: laid as RackLayout }, logs, flight)}
+      message={(flight, laid) => lookOf({ view, world, layout: laid }, logs, flight)}
       under={(laid) => (
         <>
-          <Backdrop layout={laid} desk={desk} />
+          <Warehouse {...laid} />
+          {laid.racks.map((rack, i) => i !== desk && <Rack key={rack.box.x} {...rack} />)}
           <Links view={view} world={world} logs={logs} layout={laid} />
         </>
       )}
@@ -113,16 +107,6 @@ function logsOf({ partitions }: KafkaView): readonly PartitionView[] {
   return shown.toSpliced(Math.ceil(shown.length / 2), 0, ...partitions.filter(({ id }) => id === TXNS))
 }
 
-const Backdrop = memo(function Backdrop({ layout, desk }: { layout: RackLayout; desk: number }) {
-  const { width, height, floor, unit, racks } = layout
-  return (
-    <>
-      <Warehouse {...{ width, height, floor, unit }} />
-      {racks.map((rack, i) => i !== desk && <Rack key={rack.box.x} {...rack} />)}
-    </>
-  )
-})
-
 function lookOf({ view, world, layout }: Shown, logs: readonly PartitionView[], flight: Flying): Look | null {
   const traffic = view.traffic.find(({ id }) => id === flight.id)
   const rackOf = (partition: string | null) => layout.racks[logs.findIndex(({ id }) => id === partition)]
@@ -148,4 +132,4 @@ function lookOf({ view, world, layout }: Shown, logs: readonly PartitionView[], 
   return { ...(traffic.type === 'end' ? requestLook(value) : recordsLook(traffic)), route }
 }
 
-const requestLook = (text: string): Look => ({ text, color: text === 'commit' ? 'var(--ok)' : 'var(--violet)' })
+const requestLook = (text: string): Look => ({ text, color: markerColor(text) })

@@ -1,9 +1,9 @@
-import { inset, middleOf, type Placed as Standing, type Room } from '../../../../ui/index.ts'
+import { inset, middleOf, type Room, type Standing } from '../../../../ui/index.ts'
 import { CHIPS_HEIGHT, chipSpots } from '../parts/Chips.tsx'
 import { divide, type RackPlace, type RackLayout, rackLayout } from '../parts/rack-layout.ts'
 import { PAIRS } from '../../view-model/boots.ts'
 
-export interface Arrangement {
+interface Arrangement {
   /** The number of logs, and the index of the coordinator's among them. */
   count: number
   desk: number
@@ -21,7 +21,7 @@ const HOST = { width: 190, height: 31 }
 export const hostPitch = (width: number, servers: number): number => (width - 220) / servers
 
 /** Racks on both sides of the coordinator, who sits at a desk. */
-export function transactionLayout(room: Room, all: readonly Standing[], arrangement: Arrangement): RackLayout {
+export function transactionLayout(room: Room, arrangement: Arrangement, all: readonly Standing[]): RackLayout {
   const { count, desk, tabs, isPaired, hasChips } = arrangement
   const servers = all.filter(({ beside }) => beside === null)
   const pitch = hostPitch(room.width, servers.length)
@@ -50,13 +50,7 @@ export function transactionLayout(room: Room, all: readonly Standing[], arrangem
     : chipSpots(all, line)
   // Heal stays on the floor.
   const floor = narrow ? area : { ...area, y: ground + 4, height: 28 }
+  const spots = new Map([...layout.spots, ...(hasChips ? hosts : [])])
   // The racks change brokers, so no single wall could part the sides.
-  return {
-    ...layout,
-    ...room,
-    racks,
-    area: floor,
-    spots: new Map([...layout.spots, ...(hasChips ? hosts : [])]),
-    hasSideLetters: true,
-  }
+  return { ...layout, ...room, racks, area: floor, spots, hasSideLetters: true }
 }
