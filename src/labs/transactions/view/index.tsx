@@ -32,17 +32,14 @@ export const view: LabView<TransactionsView> = {
     { id: 'levels', title: 'Levels', isFor: isDatabase, Component: Levels },
     { id: 'order', title: 'Order', isFor: isDatabase, Component: Order },
     { id: 'sql', title: 'SQL', isFor: isDatabase, Component: Sql },
-    { id: 'books', title: 'Accounts', isFor: isShop, Component: inShop(Books) },
-    { id: 'disks', title: 'Disks', isFor: isShop, Component: inShop(Disks) },
+    { id: 'books', title: 'Accounts', isFor: isShop, Component: Books },
+    { id: 'disks', title: 'Disks', isFor: isShop, Component: Disks },
   ],
   actions: afterFirstPaint(async () => {
     const { shopOffers } = await import('./shop/actions.ts')
     return (view: TransactionsView, id: string) => (view.shop === null ? [] : shopOffers(view.shop, id))
   }),
-  page: {
-    noun: { one: 'process', many: 'processes' },
-    without: ['metrics'],
-  },
+  page: { noun: { one: 'process', many: 'processes' }, without: ['metrics'] },
   legend: async () => {
     const [ofDatabase, ofShop] = await Promise.all([import('./database/legend.tsx'), import('./shop/legend.tsx')])
     return [...ofDatabase.legend, ...ofShop.shopLegend]
@@ -58,11 +55,4 @@ function Stage(props: Props) {
 
 function Editor(props: Props) {
   return useInputs(({ editor }) => editor !== undefined) && <SqlDialog {...props} />
-}
-
-/** A panel of the shop, while there is one. */
-function inShop(Panel: typeof Books) {
-  return function ShopPanel(props: Props) {
-    return props.view.shop === null ? null : <Panel {...props} shop={props.view.shop} />
-  }
 }

@@ -1,6 +1,6 @@
-import { Appear, useAnswers } from '../../../../ui/index.ts'
+import { Appear, Label, Stroke, useAnswers } from '../../../../ui/index.ts'
 import type { DatabaseView, EdgeView } from '../../view-model/view-types.ts'
-import { Label, paint } from '../Label.tsx'
+import { paint } from '../marks.tsx'
 import type { PartProps } from './props.ts'
 import { sideOf } from './room-layout.ts'
 import { nameIn } from './speech.ts'
@@ -42,28 +42,18 @@ export function Arrows({ database, layout }: PartProps) {
         const isUndone = ring.nodes.some(({ id, state }) => id === edge.to && state === 'aborted')
         const reason = reasonOf(edge, name(edge.from), name(edge.to), isUndone)
         const order = `so ${name(edge.from)} must come first`
-        const [above, below] = isTall ? [reason, order] : [reason]
+        const words = { size: size(16, small), weight: 600, color: paint(tone) }
+        const line = { color: paint(tone), width: 3 }
         return (
           <Appear key={`${edge.from} ${edge.to}`} x={x} y={y}>
             <g className="tx-edge" data-in-cycle={edge.inCycle || undefined} data-closes={edge.closes || undefined}>
               <title>{edge.says.join('; ')}</title>
-              <g
-                className="tx-line-art"
-                transform={`scale(${sideOf(edge.from) === 0 ? 1 : -1} 1)`}
-                stroke={paint(tone)}
-                strokeWidth={3}
-              >
-                <path d={`M${-width / 2},0h${width}`} strokeDasharray={isAborted && edge.inCycle ? '1 8' : undefined} />
-                <path d={`M${width / 2 - 9},-7l9,7 -9,7`} />
+              <g transform={`scale(${sideOf(edge.from) === 0 ? 1 : -1} 1)`}>
+                <Stroke {...line} d={`M${-width / 2},0h${width}`} dash={isAborted && edge.inCycle && '1 8'} />
+                <Stroke {...line} d={`M${width / 2 - 9},-7l9,7 -9,7`} />
               </g>
-              <Label y={-14} size={size(16, small)} weight={600} tone={tone}>
-                {above}
-              </Label>
-              {below !== undefined && (
-                <Label y={25} size={size(16, small)} weight={600} tone={tone}>
-                  {below}
-                </Label>
-              )}
+              <Label {...words} text={reason} y={-19} />
+              {isTall && <Label {...words} text={order} y={20} />}
             </g>
           </Appear>
         )

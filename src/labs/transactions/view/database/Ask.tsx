@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type SubmitEvent, useState } from 'react'
 import { Tool } from '../../../../ui/index.ts'
 import type { DatabaseProps } from './props.ts'
 
@@ -6,17 +6,14 @@ import type { DatabaseProps } from './props.ts'
 export function Ask({ database, dispatch, onRun }: DatabaseProps & { onRun(): void }) {
   const [session, setSession] = useState(database.sessions[0]?.id ?? '')
   const [text, setText] = useState('')
+  const run = (event: SubmitEvent) => {
+    event.preventDefault()
+    if (text.trim() === '') return
+    dispatch({ type: 'invoke', client: session, operation: { type: 'text', text } })
+    onRun()
+  }
   return (
-    <form
-      className="tx-ask"
-      aria-label="Ask the database"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (text.trim() === '') return
-        dispatch({ type: 'invoke', client: session, operation: { type: 'text', text } })
-        onRun()
-      }}
-    >
+    <form className="tx-ask" aria-label="Ask the database" onSubmit={run}>
       <strong>Or run one statement now</strong>
       <select
         className="select"

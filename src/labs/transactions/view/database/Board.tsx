@@ -1,6 +1,6 @@
-import { type Box, Bubble, fitLine, Machine, middleOf, Server } from '../../../../ui/index.ts'
+import { type Box, Bubble, Label, Machine, middleOf, Server } from '../../../../ui/index.ts'
 import type { DatabaseView } from '../../view-model/view-types.ts'
-import { Label, paint } from '../Label.tsx'
+import { CHALK, paint } from '../marks.tsx'
 import { columnsOf } from './columns.ts'
 import type { PartProps } from './props.ts'
 import { dutiesOf, onCall, Roster } from './Roster.tsx'
@@ -14,6 +14,7 @@ export function Board({ database, layout }: PartProps) {
   const foot = size(34, 23)
   const rim = size(10, 6)
   const face = { x: house.x + rim, y: house.y + head, width: house.width - 2 * rim, height: house.height - head - foot }
+  const bubble = { to: { x: house.x + size(94, 54), y: house.y - 22 }, shift: -8, size: size(17, small), hue: 6 }
   const refusal = isWard ? refusalOf(database) : null
   return (
     <>
@@ -31,16 +32,7 @@ export function Board({ database, layout }: PartProps) {
           <Table {...{ database, layout }} room={face} />
         )}
       </g>
-      {refusal !== null && house.y > 50 && (
-        <Bubble
-          to={{ x: house.x + size(94, 54), y: house.y - 22 }}
-          side="right"
-          shift={-8}
-          text={refusal}
-          size={size(17, small)}
-          hue={6}
-        />
-      )}
+      {refusal !== null && house.y > 50 && <Bubble {...bubble} side="right" text={refusal} />}
     </>
   )
 }
@@ -62,34 +54,25 @@ function Frame({ database, layout, face }: PartProps & { face: Box }) {
   const { main = [], others = [] } = table ? columnsOf(database, table.name) : {}
   const columns = others.length > 0 ? '' : `: ${main.map(({ name }) => name).join(', ')}`
   const about = status !== 'up' ? status : isWard ? 'duty roster' : table ? table.name + columns : ''
-  const font = size(17, small)
+  const mood = isWard && onCall(database).length === 0 ? 'worried' : 'calm'
   const left = size(98, 58)
   const box = { width: house.width, height: house.height, rx: size(16, 10) }
+  const heading = { x: left, y: 0, width: house.width - left - 2 * rim, height: head * 1.04 }
+  const subject = { text: about, width: heading.width - size(116, 84), size: size(17, small) }
+  const footer = { fontSize: size(16, small), fill: CHALK }
   return (
     <>
       <rect {...box} x={size(6, 3)} y={size(12, 6)} fill={paint('scene-shade')} />
       <rect {...box} y={size(5, 3)} fill={paint('tx-paint-shade')} />
       <rect {...box} fill={paint('tx-paint')} />
       <rect {...face} rx={size(7, 5)} fill={paint('panel')} />
-      <g transform={`translate(${left / 2 + 2} ${head - size(40, 22)})`}>
-        <Machine
-          size={size(72, 40)}
-          color="var(--teal)"
-          text=""
-          face={isWard && onCall(database).length === 0 ? 'worried' : 'calm'}
-          status={status}
-        />
-      </g>
-      <Label x={left} y={head * 0.68} size={size(23, 17)} weight={700} anchor="start" tone="tx-chalk">
-        Database
-      </Label>
-      <Label x={house.width - 2 * rim} y={head * 0.68} size={font} anchor="end" tone="tx-chalk">
-        {fitLine(about, house.width - left - 2 * rim - size(116, 84), font, 450)}
-      </Label>
-      <Label x={house.width / 2} y={house.height - foot / 2 + small * 0.36} size={size(16, small)} tone="tx-chalk">
+      <Machine x={left / 2 + 2} y={head - size(40, 22)} size={size(72, 40)} color="var(--teal)" face={mood} />
+      <Label text="Database" box={heading} anchor="start" size={size(23, 17)} weight={700} color={CHALK} />
+      <Label {...subject} box={heading} anchor="end" color={CHALK} />
+      <text className="mid" x={house.width / 2} y={house.height - foot / 2 + small * 0.36} style={footer}>
         {database.method === 'locks' && level !== 'read uncommitted' ? 'With locks: ' : 'Isolation level: '}
         <tspan style={{ fontWeight: 700, fill: paint('tx-lit') }}>{level}</tspan>
-      </Label>
+      </text>
     </>
   )
 }

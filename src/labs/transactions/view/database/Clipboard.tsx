@@ -1,12 +1,12 @@
-import { Appear, type Box, fitLine, useIsFreePlay, usePicture } from '../../../../ui/index.ts'
+import { Appear, type Box, fitLine, Label, useIsFreePlay, usePicture } from '../../../../ui/index.ts'
 import type { DatabaseView, NodeView } from '../../view-model/view-types.ts'
-import { Label, paint } from '../Label.tsx'
+import { paint } from '../marks.tsx'
 import { inShort } from './columns.ts'
 import type { PartProps } from './props.ts'
-import { toneOf } from './room-layout.ts'
 import { Roster } from './Roster.tsx'
 import { nameIn } from './speech.ts'
 import { Value } from './Table.tsx'
+import { colorOf } from './room-layout.ts'
 
 const hasSnapshots = ({ method, level }: DatabaseView): boolean =>
   method === 'versions' && (level === 'repeatable read' || level === 'serializable')
@@ -46,7 +46,10 @@ export function Clipboard({ node, box, database, layout }: PartProps & { node: N
   const pitch = Math.min(size(56, 32), sheet.height / count)
   const name = nameIn(database, session)
   const title = `${name}’s ${hasSnapshots(database) ? 'snapshot' : state === 'running' ? 'view' : 'last view'}`
+  const heading = count < seen.length ? `${name}: ${count} of ${seen.length} rows` : title
   const first = sheet.width * 0.38
+  const rowName = { x: rim + 2 - first, y: pitch * 0.42, size: font, weight: 560 }
+  const cell = { layout, font, width: sheet.width - rim - first, height: pitch * 0.84 }
   return (
     <Appear x={box.x} y={box.y}>
       <g role="img" aria-label={`${title}: ${seen.map((row) => `${row.name} ${row.version.value}`).join(', ')}`}>
@@ -58,25 +61,15 @@ export function Clipboard({ node, box, database, layout }: PartProps & { node: N
           <path d="M-34,15v-10q0,-10 10,-10h48q10,0 10,10v10z" fill="#8d9bb3" />
           <path d="M-34,10h68v5h-68z" fill="#6f7d97" />
         </g>
-        <Label x={width / 2} y={head - font * 0.45} size={font} weight={680} tone={toneOf(session)}>
-          {count < seen.length ? `${name}: ${count} of ${seen.length} rows` : title}
-        </Label>
+        <Label text={heading} x={width / 2} y={head - font * 0.8} size={font} weight={680} color={colorOf(session)} />
         <g transform={`translate(${rim} ${head})`}>
           {isWard ? (
             <Roster {...sheet} duties={all} font={font} small={small} />
           ) : (
             seen.slice(0, count).map(({ name: row, version, isStale }, i) => (
-              <g key={row} transform={`translate(0 ${i * pitch})`}>
-                <Label x={rim + 2} y={pitch * 0.42 + font * 0.35} size={font} weight={560} anchor="start">
-                  {fitLine(row, first - rim, font)}
-                </Label>
-                <g transform={`translate(${first} 0)`}>
-                  <Value
-                    {...{ version, layout, font, isStale }}
-                    width={sheet.width - rim - first}
-                    height={pitch * 0.84}
-                  />
-                </g>
+              <g key={row} transform={`translate(${first} ${i * pitch})`}>
+                <Label text={fitLine(row, first - rim, font)} {...rowName} anchor="start" />
+                <Value {...cell} {...{ version, isStale }} />
               </g>
             ))
           )}

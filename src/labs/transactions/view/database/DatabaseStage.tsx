@@ -1,6 +1,6 @@
-import { memo, useCallback } from 'react'
-import { hueColor, type LookOf, onDemand, type Room, Scene, StagePart, usePicture } from '../../../../ui/index.ts'
-import { fit } from '../Label.tsx'
+import { memo } from 'react'
+import { hueColor, type LookOf, onDemand, Scene, StagePart, useLayout, usePicture } from '../../../../ui/index.ts'
+import { fit } from '../marks.tsx'
 import { Arrows } from './Arrows.tsx'
 import { Board } from './Board.tsx'
 import { Lanes } from './lanes/Lanes.tsx'
@@ -8,10 +8,10 @@ import type { DatabaseProps, PartProps } from './props.ts'
 import { hueOf, roomLayout } from './room-layout.ts'
 import { isWard, onCall } from './Roster.tsx'
 import { Session } from './Sessions.tsx'
-import { speechOf } from './speech.ts'
 import { Statements } from './Statements.tsx'
 import { Backdrop, Patient } from './Ward.tsx'
 import { factsOf } from '../../view-model/message-facts.ts'
+import { hasLeft } from './speech.ts'
 
 const least = (narrow: boolean) => (narrow ? { width: 370, height: 390 } : { width: 860, height: 330 })
 
@@ -27,14 +27,11 @@ export function DatabaseStage(props: DatabaseProps) {
 /** The sessions as people on both sides of the table, and below them their statements and dependencies. */
 function SessionsStage(props: DatabaseProps) {
   const { database, dispatch } = props
-  const sessions = [...new Set(database.ring.nodes.map(({ session }) => session))].join()
+  const sessions = [...new Set(database.ring.nodes.map(({ session }) => session))]
   const ward = isWard(database)
   const hasLocks = usePicture() === 'timeline' && database.method === 'locks' && !ward
-  const layOut = useCallback(
-    (room: Room) => roomLayout(room, sessions.split(','), ward, hasLocks),
-    [sessions, ward, hasLocks],
-  )
-  const gone = database.sessions.flatMap(({ id }) => (speechOf(database, id).hasLeft ? id : [])).join()
+  const layOut = useLayout(roomLayout, sessions, ward, hasLocks)
+  const gone = database.sessions.flatMap(({ id }) => (hasLeft(database, id) ? id : [])).join()
   const state = JSON.stringify(database)
   return (
     <Scene
@@ -68,9 +65,10 @@ const Picture = memo(
             <Patient {...props} />
           </StagePart>
         )}
-        {layout.seats.map((seat) => (
-          <Session key={seat.id} seat={seat} {...props} />
-        ))}
+        {layout.seats.map((seat) => {
+          const session = database.sessions.find(({ id }) => id === seat.id)
+          return session && <Session key={seat.id} {...{ seat, session }} {...props} />
+        })}
         {hasLanes ? (
           <Lanes {...props} dispatch={dispatch} />
         ) : (

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
-import { type LabProps, Tool } from '../../../../ui/index.ts'
+import { type LabProps, Section, Tool } from '../../../../ui/index.ts'
 import type { LevelView, TransactionsView } from '../../view-model/view-types.ts'
-import '../tools.css'
 
 /** The same statements in the same order, at every level. */
 export function Levels(props: LabProps<TransactionsView>) {
@@ -15,8 +14,7 @@ export function Levels(props: LabProps<TransactionsView>) {
   if (database === null) return null
   const { levels, lines } = database
   return (
-    <section className="section tx-levels">
-      <h3 className="section-title">The same statements at each level</h3>
+    <Section title="The same statements at each level" className="tx-levels">
       {lines.length === 0 || levels === null ? (
         <p>Run some statements first. Then this table shows their result at each level.</p>
       ) : levels.length === 0 ? (
@@ -31,7 +29,7 @@ export function Levels(props: LabProps<TransactionsView>) {
           <LevelTable {...props} of="locks" title="With locks, as in SQL Server" levels={levels} />
         </>
       )}
-    </section>
+    </Section>
   )
 }
 
@@ -62,6 +60,7 @@ function LevelTable({ of, title, levels, ...props }: TableProps) {
 function LevelRow({ replay, view, begin }: LabProps<TransactionsView> & { replay: LevelView }) {
   const { level, method, anomaly, rows, steps } = replay
   const [isOpen, setOpen] = useState(false)
+  const config = { level, method, overrideLevel: view.database?.planNamesLevels === true }
   const isNow = level === view.database?.level && method === view.database.method
   return (
     <>
@@ -79,15 +78,7 @@ function LevelRow({ replay, view, begin }: LabProps<TransactionsView> & { replay
         <tr>
           <td colSpan={3}>
             <p className="tx-replay">{steps.join('\n')}</p>
-            {begin !== undefined && (
-              <Tool
-                onClick={() =>
-                  begin({ config: { level, method, overrideLevel: view.database?.planNamesLevels === true } })
-                }
-              >
-                Start over at this level
-              </Tool>
-            )}
+            {begin !== undefined && <Tool onClick={() => begin({ config })}>Start over at this level</Tool>}
           </td>
         </tr>
       )}

@@ -1,6 +1,14 @@
-import type { LabProps } from '../../../../ui/index.ts'
+import { Facts, type LabProps, Section } from '../../../../ui/index.ts'
 import type { TransactionsView } from '../../view-model/view-types.ts'
-import '../tools.css'
+
+const KINDS = [
+  ['ww', 'both wrote the row, one after the other'],
+  ['wr', 'the second read what the first wrote'],
+  ['rw', 'the first read the row before the second changed it'],
+  ['G0, G1c', 'Adya’s names for a cycle without an rw arrow'],
+  ['G-single', 'a cycle with one rw arrow'],
+  ['G2-item', 'a cycle with several; G2 if one comes from a search'],
+] as const
 
 /** The graph in sentences. */
 export function Order({ view }: LabProps<TransactionsView>) {
@@ -8,8 +16,7 @@ export function Order({ view }: LabProps<TransactionsView>) {
   if (graph === undefined) return null
   const { edges, anomaly, order } = graph
   return (
-    <section className="section tx-order">
-      <h3 className="section-title">Which transaction must come first?</h3>
+    <Section title="Which transaction must come first?" className="tx-order">
       {edges.length === 0 ? (
         <p>Nothing yet. An arrow appears when two transactions use the same row, and one of them writes it.</p>
       ) : (
@@ -17,10 +24,7 @@ export function Order({ view }: LabProps<TransactionsView>) {
           {edges.flatMap(({ from, to, says, inCycle }) =>
             says.map((text) => (
               <li key={`${from} ${to} ${text}`} data-in-cycle={inCycle || undefined}>
-                <strong>
-                  {from} → {to}
-                </strong>{' '}
-                {text}
+                <strong>{`${from} → ${to}`}</strong> {text}
               </li>
             )),
           )}
@@ -28,20 +32,7 @@ export function Order({ view }: LabProps<TransactionsView>) {
       )}
       {anomaly !== null && <p>{anomaly.says}. No serial order gives this result.</p>}
       {order !== null && order.length > 1 && <p>A serial order with the same outcome: {order.join(', ')}.</p>}
-      <dl className="tx-kinds">
-        <dt>ww</dt>
-        <dd>both wrote the row, one after the other</dd>
-        <dt>wr</dt>
-        <dd>the second read what the first wrote</dd>
-        <dt>rw</dt>
-        <dd>the first read the row before the second changed it</dd>
-        <dt>G0, G1c</dt>
-        <dd>Adya’s names for a cycle without an rw arrow</dd>
-        <dt>G-single</dt>
-        <dd>a cycle with one rw arrow</dd>
-        <dt>G2-item</dt>
-        <dd>a cycle with several; G2 if one comes from a search</dd>
-      </dl>
-    </section>
+      <Facts facts={KINDS} />
+    </Section>
   )
 }

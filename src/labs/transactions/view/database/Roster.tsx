@@ -1,6 +1,6 @@
-import { Appear, Move, Person, Presence, type Size } from '../../../../ui/index.ts'
+import { Appear, Label, Move, Person, Presence, type Size } from '../../../../ui/index.ts'
 import type { DatabaseView, RowView, VersionView } from '../../view-model/view-types.ts'
-import { Label, Padlock, paint } from '../Label.tsx'
+import { Padlock, paint } from '../marks.tsx'
 import { refusedLockOf } from './entries.ts'
 import { hueOf, toneOf } from './room-layout.ts'
 
@@ -59,27 +59,15 @@ export function Roster({ duties, width, height, font, small, warns = false }: Ro
   const tag = { width: width / 2 - font * 1.1, height: pitch * 0.78, font, small }
   const isEmpty = warns && duties.every(({ version }) => version?.value !== 'true')
   const tone = isEmpty ? 'bad' : 'green'
+  const heading = { y: head * 0.51, size: head / 1.65, weight: 680 }
+  const zero = { y: head + pitch - font * 0.18, size: font * 2.8, weight: 700, color: paint('bad') }
   const column = (isOn: boolean) => width * (isOn ? 0.25 : 0.75)
   return (
     <>
       <rect className="tx-fades" width={width / 2} height={height} rx={font * 0.3} fill={paint(`${tone}-soft`)} />
-      {[true, false].map((isOn) => (
-        <Label
-          key={`${isOn}`}
-          x={column(isOn)}
-          y={head * 0.72}
-          size={head / 1.65}
-          weight={680}
-          tone={isOn ? tone : 'dim'}
-        >
-          {isOn ? 'On call' : 'Off'}
-        </Label>
-      ))}
-      {isEmpty && (
-        <Label x={column(true)} y={head + pitch + font * 0.8} size={font * 2.8} weight={700} tone="bad">
-          0
-        </Label>
-      )}
+      <Label text="On call" x={column(true)} {...heading} color={paint(tone)} />
+      <Label text="Off" x={column(false)} {...heading} color={paint('dim')} />
+      {isEmpty && <Label text="0" x={column(true)} {...zero} />}
       {duties.map((duty, i) => (
         <g key={duty.name} transform={`translate(0 ${head + (i + 0.5) * pitch})`}>
           <Row duty={duty} tag={{ ...tag, name: duty.name, session: `T${i + 1}` }} column={column} />
@@ -104,31 +92,18 @@ function Row({ duty, tag, column }: { duty: Duty; tag: Tag; column(isOn: boolean
   const size = isRefused ? font : Math.max(small, font * 0.84)
   const stale = height < 2 * size ? [point('old')] : [point('out of'), 'date']
   const remark = isStale ? stale : version.committed ? [] : [point(width > 70 ? 'private' : 'new')]
+  const look = version.committed ? { weight: 680, color: paint('bad') } : { color: paint('dim') }
   const lines = isLockRefused ? [point('lock refused')] : isRefused ? ['✕ refused'] : remark
   return (
     <>
       <Move x={column(isOn)} y={0}>
         <Magnet {...tag} isPrivate={!version.committed} isStale={isStale === true} />
-        {lockedBy !== undefined && (
-          <g transform={`translate(${width / 2} ${-height / 4}) scale(${font / 56})`}>
-            <Padlock tone={toneOf(lockedBy)} />
-          </g>
-        )}
+        {lockedBy !== undefined && <Padlock tone={toneOf(lockedBy)} x={width / 2} y={-height / 4} scale={font / 56} />}
       </Move>
       <Presence>
         {lines.length > 0 && (
-          <Appear key={lines.join()} x={column(!isOn)} y={size * (0.9 - 0.57 * lines.length)}>
-            {lines.map((line, i) => (
-              <Label
-                key={line}
-                y={i * size * 1.15}
-                size={size}
-                weight={version.committed ? 680 : 450}
-                tone={version.committed ? 'bad' : 'dim'}
-              >
-                {line}
-              </Label>
-            ))}
+          <Appear key={lines.join()} x={column(!isOn)} y={0}>
+            <Label text={lines.join('\n')} lines={2} size={size} {...look} />
           </Appear>
         )}
       </Presence>
@@ -144,39 +119,24 @@ function Magnet({
   font,
   isPrivate,
   isStale,
-}: Tag & Record<'isPrivate' | 'isStale', boolean>) {
+}: Tag & { isPrivate: boolean; isStale: boolean }) {
   const tone = toneOf(session)
   const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(7, height / 5) }
+  const paper = isPrivate ? { fill: paint(`${tone}-soft`), stroke: paint(tone) } : { fill: paint(tone) }
+  const circled = { rx: width * 0.58, ry: height * 0.62, transform: 'rotate(-5)' }
   const face = width > 140 ? height * 0.39 : 0
   return (
     <>
       {!isPrivate && <rect {...box} y={box.y + height * 0.07} opacity={0.2} />}
-      <rect
-        {...box}
-        className="tx-fades"
-        fill={paint(isPrivate ? `${tone}-soft` : tone)}
-        stroke={isPrivate ? paint(tone) : 'none'}
-        strokeWidth={2}
-        strokeDasharray="6 5"
-      />
+      <rect {...box} {...paper} className="tx-fades" strokeWidth={2} strokeDasharray="6 5" />
       {face > 0 && <Portrait session={session} x={height / 2 - width / 2} r={face} />}
-      <Label x={face} y={font * 0.35} size={font} weight={700} tone={isPrivate ? tone : 'on-strong'}>
-        {name}
-      </Label>
-      {isStale && (
-        <ellipse
-          rx={width * 0.58}
-          ry={height * 0.62}
-          transform="rotate(-5)"
-          fill="none"
-          stroke={paint('bad')}
-          strokeWidth={2.5}
-        />
-      )}
+      <Label text={name} x={face} size={font} weight={700} color={paint(isPrivate ? tone : 'on-strong')} />
+      {isStale && <ellipse {...circled} fill="none" stroke={paint('bad')} strokeWidth={2.5} />}
     </>
   )
 }
 
+/** It has its session's colour, not that of the cast. */
 function Portrait({ session, x, r }: { session: string; x: number; r: number }) {
   return (
     <g transform={`translate(${x} 0) scale(${r / 34})`}>

@@ -1,13 +1,12 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
-import { type LabProps, setInputs, Tool } from '../../../../ui/index.ts'
+import { type LabProps, Section, setInputs, Tool } from '../../../../ui/index.ts'
 import type { SqlPlan } from '../../studies/sql/sql-plan.ts'
 import type { TransactionsView } from '../../view-model/view-types.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import { Ask } from './Ask.tsx'
 import { draftOfRun, EXAMPLE, showRun, useSqlDraft } from './sql-draft.ts'
 import { Findings, SqlBox } from './SqlBox.tsx'
-import '../tools.css'
 
 type Props = LabProps<TransactionsView>
 
@@ -38,8 +37,7 @@ export function SqlDialog(props: Props) {
 export function Sql(props: Props) {
   const { texts, rows, findings } = useSqlDraft()
   return (
-    <section className="section tx-sql">
-      <h3 className="section-title">Run your own SQL</h3>
+    <Section title="Run your own SQL" className="tx-sql">
       <p>
         Create and fill up to 4 tables, then write the transactions. Give each session its own box, or paste a whole
         script into the first box and name the sessions in comments: <code>COMMIT; -- T1</code>
@@ -67,7 +65,7 @@ export function Sql(props: Props) {
       <Findings findings={findings.filter(({ at }) => at === null)} />
       <Tools {...props} />
       {props.view.database !== null && <Ask {...props} database={props.view.database} onRun={close} />}
-    </section>
+    </Section>
   )
 }
 
@@ -89,25 +87,23 @@ function Tools({ view, world, begin, study }: Props) {
   const read = (): void => {
     stop.current()
     setReading(true)
-    stop.current = study(
-      'sql',
-      { texts, rows, ignoresConstraints: view.database?.ignoresConstraints },
-      {
-        progress: () => undefined,
-        failed: (text) => finish([{ kind: 'problem', at: null, text }]),
-        done(result) {
-          const plan = result as SqlPlan
-          finish(plan.findings)
-          if (plan.problems.length === 0) begin?.({ config: plan.config })
-          if (plan.findings.length === 0) close()
-        },
+    const request = { texts, rows, ignoresConstraints: view.database?.ignoresConstraints }
+    stop.current = study('sql', request, {
+      progress: () => undefined,
+      failed: (text) => finish([{ kind: 'problem', at: null, text }]),
+      done(result) {
+        const plan = result as SqlPlan
+        finish(plan.findings)
+        if (plan.problems.length === 0) begin?.({ config: plan.config })
+        if (plan.findings.length === 0) close()
       },
-    )
+    })
   }
   const count = (kind: string): string[] => {
     const { length } = findings.filter((one) => one.kind === kind)
     return length === 0 ? [] : [plural(length, kind)]
   }
+  const loaded = findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []
   return (
     <div className="tx-sql-tools">
       <Tool className="button primary" disabled={begin === undefined ? 'not here' : null} onClick={read}>
@@ -115,15 +111,7 @@ function Tools({ view, world, begin, study }: Props) {
       </Tool>
       {isEmpty && <Tool onClick={() => set(EXAMPLE)}>Fill in an example</Tool>}
       {isEmpty && ofRun !== null && <Tool onClick={() => set(ofRun)}>Edit this run’s SQL</Tool>}
-      {!isEmpty && (
-        <span role="status">
-          {[
-            ...(findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []),
-            ...count('problem'),
-            ...count('note'),
-          ].join(', ')}
-        </span>
-      )}
+      {!isEmpty && <span role="status">{[...loaded, ...count('problem'), ...count('note')].join(', ')}</span>}
     </div>
   )
 }

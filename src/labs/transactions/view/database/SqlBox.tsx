@@ -12,6 +12,8 @@ interface SqlBoxProps {
 const SIGNS = { problem: '✕', note: '!' }
 const SHOWN = 20
 
+const problemsFirst = (a: Finding, b: Finding) => Number(a.kind === 'note') - Number(b.kind === 'note')
+
 /** The SQL of a session, with line numbers. A finding stands beside its line as far as it fits, and in full below the box. */
 export function SqlBox({ session, text, findings, onChange }: SqlBoxProps) {
   const id = useId()
@@ -23,10 +25,7 @@ export function SqlBox({ session, text, findings, onChange }: SqlBoxProps) {
     area.current?.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0))
     area.current?.previousElementSibling?.children[line - 1]?.scrollIntoView({ block: 'nearest' })
   }
-  const findingAt = (line: number) =>
-    findings
-      .filter(({ at }) => at?.line === line)
-      .toSorted((a, b) => Number(a.kind === 'note') - Number(b.kind === 'note'))[0]
+  const findingAt = (line: number) => findings.filter(({ at }) => at?.line === line).toSorted(problemsFirst)[0]
   return (
     <div className="tx-sql-box">
       <label htmlFor={id}>{session}</label>
@@ -57,7 +56,7 @@ export function SqlBox({ session, text, findings, onChange }: SqlBoxProps) {
 
 export function Findings({ findings, onSelect }: { findings: readonly Finding[]; onSelect?(line: number): void }) {
   const distinct = [...new Map(findings.map((one) => [`${one.at?.line} ${one.text}`, one]))]
-  const sorted = distinct.toSorted(([, a], [, b]) => Number(a.kind === 'note') - Number(b.kind === 'note'))
+  const sorted = distinct.toSorted(([, a], [, b]) => problemsFirst(a, b))
   return (
     <div role="alert" className="tx-findings">
       {sorted.slice(0, SHOWN).map(([key, { kind, at, text }]) => (

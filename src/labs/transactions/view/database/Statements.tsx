@@ -1,6 +1,7 @@
+import { sum } from 'd3'
 import type { ReactNode } from 'react'
-import { Card, Mark, Marks, type Point, textWidth } from '../../../../ui/index.ts'
-import { Label, paint } from '../Label.tsx'
+import { Card, Label, Mark, Marks, type Point, textWidth } from '../../../../ui/index.ts'
+import { paint, Play } from '../marks.tsx'
 import { shownEdges } from './Arrows.tsx'
 import { entriesOf, type Entry, heightOf, plainEntriesOf, type Step, stepsOf } from './entries.ts'
 import type { DatabaseProps, PartProps } from './props.ts'
@@ -42,10 +43,7 @@ function cardsOf({ database, layout }: PartProps) {
     const box = { ...log, x: log.x - side * extra, width: log.width + extra, height: log.height - spare }
     const length = (box.width - indent - 6) / textWidth('0', font, 'mono')
     const entries = entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead))
-    const place = (i: number) => ({
-      x: 0,
-      y: head + lead * entries.slice(0, i).reduce((sum, one) => sum + heightOf(one), 0),
-    })
+    const place = (i: number) => ({ x: 0, y: head + lead * sum(entries.slice(0, i), heightOf) })
     return { box, side, width: box.width, entries, place }
   })
 }
@@ -92,23 +90,23 @@ export function Statement({ database, dispatch, step, at, outcome, children }: S
   const { session: id, text, says, state } = step
   const session = database.sessions.find((one) => one.id === id)
   const isFree = session?.busy === false && session.status === 'up'
-  return state === 'next' ? (
-    <Mark
-      id={`next ${id}`}
-      label={isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`}
-      at={at}
-      className="tx-next"
-      data={{ 'data-next': id, 'data-free': isFree || undefined }}
-      onPress={() => isFree && dispatch(runNext(session))}
-    >
-      {children}
-    </Mark>
-  ) : (
-    <g
-      role="img"
-      aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : outcome}`}
-      transform={`translate(${at.x} ${at.y})`}
-    >
+  if (state === 'next') {
+    const label = isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`
+    const data = { 'data-next': id, 'data-free': isFree || undefined }
+    return (
+      <Mark
+        id={`next ${id}`}
+        {...{ label, at, data }}
+        className="tx-next"
+        onPress={() => isFree && dispatch(runNext(session))}
+      >
+        {children}
+      </Mark>
+    )
+  }
+  const label = `${id}: ${text}. ${state === 'later' ? 'Planned' : outcome}`
+  return (
+    <g role="img" aria-label={label} transform={`translate(${at.x} ${at.y})`}>
       <title>{says === '' ? text : `${text}: ${says}`}</title>
       {children}
     </g>
@@ -126,57 +124,29 @@ function Line({ entry, layout, width, metrics }: LineProps) {
   const { session, state, rows, number, answer, answerRow } = entry
   const { font, lead, indent } = metrics
   const tone = toneOf(session)
-  const baseline = lead / 2 + font * 0.35
   const x = indent * 0.55
-  const ink = state === 'failed' ? 'bad' : state === 'done' ? tone : 'warn'
+  const y = lead / 2
+  const dot =
+    number === null
+      ? { r: 2.5, fill: paint('line-strong') }
+      : { r: Math.max(8.5, lead * 0.43), fill: paint(`${tone}-soft`) }
+  const code = {
+    className: layout.isWard ? undefined : 'mono tx-code',
+    style: { fontSize: font, fontWeight: number === null ? 400 : 500 },
+  }
+  const answerX = indent + (answerRow < rows.length ? textWidth(`${rows.at(-1) ?? ''} `, font, 'mono') : 0)
+  const color = paint(state === 'failed' ? 'bad' : state === 'done' ? tone : 'warn')
   return (
     <>
       <rect x={3} width={width - 6} height={heightOf(entry) * lead} rx={7} fill="transparent" />
-      {state === 'next' ? (
-        <path
-          className="tx-play"
-          d="M-5,-7l12,7 -12,7z"
-          transform={`translate(${x} ${lead / 2}) scale(${font / 16})`}
-          fill={paint(tone)}
-        />
-      ) : (
-        <circle
-          cx={x}
-          cy={lead / 2}
-          r={number === null ? 2.5 : Math.max(8.5, lead * 0.43)}
-          fill={paint(number === null ? 'line-strong' : `${tone}-soft`)}
-        />
-      )}
-      {number !== null && (
-        <Label x={x} y={lead / 2 + 5} size={layout.small} weight={640}>
-          {number}
-        </Label>
-      )}
+      {state === 'next' ? <Play {...{ x, y, tone }} scale={font / 16} /> : <circle cx={x} cy={y} {...dot} />}
+      <Label text={`${number ?? ''}`} {...{ x, y }} size={layout.small} weight={640} />
       {[...rows.entries()].map(([i, row]) => (
-        <Label
-          key={i}
-          x={indent}
-          y={baseline + i * lead}
-          size={font}
-          weight={number === null ? 400 : 500}
-          anchor="start"
-          isMono={!layout.isWard}
-        >
+        <text key={i} x={indent} y={y + font * 0.35 + i * lead} {...code}>
           <Row {...{ entry, tone }} text={row} isPlain={number === null || layout.isWard} />
-        </Label>
+        </text>
       ))}
-      {answer !== '' && (
-        <Label
-          x={indent + (answerRow < rows.length ? textWidth(`${rows.at(-1) ?? ''} `, font, 'mono') : 0)}
-          y={baseline + answerRow * lead}
-          size={font}
-          weight={680}
-          tone={ink}
-          anchor="start"
-        >
-          {answer}
-        </Label>
-      )}
+      <Label text={answer} x={answerX} y={y + answerRow * lead} anchor="start" size={font} weight={680} color={color} />
     </>
   )
 }
@@ -187,13 +157,9 @@ const KEYWORD =
 function Row({ entry, text, tone, isPlain }: { entry: Entry; text: string; tone: string; isPlain: boolean }) {
   if (entry.isSkipped) return <tspan textDecoration="line-through">{text}</tspan>
   if (isPlain) return text
-  return [...text.split(KEYWORD).entries()].map(([i, part]) =>
-    i % 2 === 0 ? (
-      part
-    ) : (
-      <tspan key={i} style={{ fill: paint(tone) }}>
-        {part}
-      </tspan>
-    ),
-  )
+  return [...text.split(KEYWORD).entries()].map(([i, part]) => (
+    <tspan key={i} fill={i % 2 === 1 ? paint(tone) : undefined}>
+      {part}
+    </tspan>
+  ))
 }

@@ -1,20 +1,12 @@
 import { m } from 'framer-motion'
-import {
-  Appear,
-  fitLine,
-  Label as Text,
-  Presence,
-  type Size,
-  textWidth,
-  usePicture,
-  useShows,
-} from '../../../../ui/index.ts'
+import { plural } from '../../../../kit/index.ts'
+import { Appear, Label, Presence, type Size, Stroke, textWidth, usePicture, useShows } from '../../../../ui/index.ts'
 import type { RowView, VersionView } from '../../view-model/view-types.ts'
-import { Label, Padlock, paint } from '../Label.tsx'
+import { Padlock, paint } from '../marks.tsx'
 import { columnsOf, inShort } from './columns.ts'
 import { heldLocks } from './lanes/schedule.ts'
 import type { PartProps } from './props.ts'
-import { toneOf } from './room-layout.ts'
+import { colorOf, toneOf } from './room-layout.ts'
 import { lossOf, totalOf } from './totals.ts'
 
 /** If not all rows fit, those that transactions have touched come first. */
@@ -72,30 +64,17 @@ export function Table({ room, ...props }: PartProps & { room: Size }) {
   const loss = isPlain ? lossOf(props.database) : null
   const fitting = ring.recheck === null ? null : rechecks.find((text) => textWidth(text, font) <= room.width - 16)
   const remark = hasSum ? totalOf(props.database) : (loss ?? fitting)
-  const count = hidden > 0 ? `+${hidden} more` : `${rows.length} ${rows.length === 1 ? 'row' : 'rows'}`
+  const count = hidden > 0 ? `+${hidden} more` : isPlain ? '' : plural(rows.length, 'row')
+  const foot = remark
+    ? { text: remark, weight: 660, color: paint(loss ? 'warn' : 'ink') }
+    : { text: count, color: paint('dim') }
   return (
     <>
       <Headings grid={grid} size={props.layout.small} />
       {grid.rows.map((row, i) => (
-        <g
-          key={row.id}
-          transform={`translate(0 ${grid.top + i * grid.pitch})`}
-          data-row={row.id}
-          role="img"
-          aria-label={describeRow(row)}
-        >
-          <Row {...props} row={row} grid={grid} />
-        </g>
+        <Row key={row.id} {...props} {...{ row, grid }} y={grid.top + i * grid.pitch} />
       ))}
-      <Label
-        x={room.width / 2}
-        y={room.height - grid.foot / 2 + font * 0.25}
-        size={font}
-        weight={remark ? 660 : 450}
-        tone={loss ? 'warn' : remark ? 'ink' : 'dim'}
-      >
-        {remark ?? (isPlain && hidden === 0 ? '' : count)}
-      </Label>
+      <Label {...foot} x={room.width / 2} y={room.height - grid.foot / 2 - font * 0.1} size={font} />
     </>
   )
 }
@@ -106,72 +85,49 @@ function Headings({ grid: { headings, others, top, pad, key, first, cell, gap },
   const main = headings.main.map(({ name }) => name).join(', ')
   return (
     <>
-      <Text {...look} text={headings.key.join(', ')} x={pad} width={key - 4} />
+      <Label {...look} text={headings.key.join(', ')} x={pad} width={key - 4} />
       {others.map(({ name, x }) => (
-        <Text key={name} {...look} text={name} x={x} />
+        <Label key={name} {...look} text={name} x={x} />
       ))}
-      <Text {...look} text={main} x={first + cell.width + gap / 2} width={2 * cell.width + gap} anchor="middle" />
+      <Label {...look} text={main} x={first + cell.width + gap / 2} width={2 * cell.width + gap} anchor="middle" />
     </>
   )
 }
 
-function Row({
-  row,
-  grid: { pad, first, gap, cell, key, others },
-  layout,
-  database,
-}: PartProps & { row: RowView; grid: Grid }) {
+function Row({ row, grid, y, layout, database }: PartProps & { row: RowView; grid: Grid; y: number }) {
+  const { pad, first, gap, cell, key, others } = grid
+  const { size } = layout
   // With locks, an old value matters only while a rollback could restore it.
   const isOverwritten = usePicture() === 'timeline' && database.method === 'locks' && row.versions.at(-1)?.committed
   const shown = row.versions.slice(isOverwritten ? -1 : -2).map((version) => inShort(database, row, version))
   const cells = shown.findLast(({ value }) => value !== null)?.cells ?? []
   const middle = cell.height / 2
-  const wanted = Math.max(layout.size(21, 16), cell.height * 0.34)
-  const font = Math.max(layout.small, Math.min(wanted, (key - 6) / textWidth(row.id, 1)))
+  const wanted = Math.max(size(21, 16), cell.height * 0.34)
   const width = shown.length > 1 ? cell.width : 2 * cell.width + gap
+  const value = { layout, width, height: cell.height, font: Math.max(size(22, 15), cell.height * 0.36) }
+  const arrow = `M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`
+  const lockOn = (i: number) => (database.method === 'locks' && i === shown.length - 1 ? lockText(row) : undefined)
+  const locks = heldLocks(row).slice(0, 3)
   return (
-    <>
-      <Label x={pad} y={middle + font * 0.35} size={font} weight={660} anchor="start">
-        {fitLine(row.id, key, font)}
-      </Label>
+    <g transform={`translate(0 ${y})`} data-row={row.id} role="img" aria-label={describeRow(row)}>
+      <Label text={row.id} x={pad} y={middle} anchor="start" width={key - 2} size={wanted} weight={660} />
       {others.map(({ index, x }) => (
-        <Text key={index} text={cells[index] ?? ''} x={x} y={middle} size={layout.small} anchor="start" />
+        <Label key={index} text={cells[index] ?? ''} x={x} y={middle} size={layout.small} anchor="start" />
       ))}
-      {shown.length > 1 && (
-        <path
-          className="tx-line-art"
-          d={`M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`}
-          stroke={paint(toneOf(shown.at(-1)?.by ?? ''))}
-          strokeWidth={2.5}
-        />
-      )}
+      {shown.length > 1 && <Stroke d={arrow} color={colorOf(shown.at(-1)?.by ?? '')} width={2.5} />}
       <Presence>
         {shown.map((version, i) => (
           <Appear key={version.by} x={first + i * (cell.width + gap)} y={0} falls={!version.committed}>
-            <Value
-              {...{ version, layout, width }}
-              height={cell.height}
-              font={Math.max(layout.size(22, 15), cell.height * 0.36)}
-              lock={database.method === 'locks' && i === shown.length - 1 ? lockText(row) : undefined}
-              isNoted
-            />
+            <Value {...value} version={version} lock={lockOn(i)} isNoted />
           </Appear>
         ))}
-        {heldLocks(row)
-          .slice(0, 3)
-          .map(({ by, writes }, i) => (
-            <Appear
-              key={`lock ${by} ${writes}`}
-              x={first + 2 * cell.width + gap - 2 - i * layout.size(26, 18)}
-              y={layout.size(14, 7)}
-            >
-              <g transform={`scale(${layout.size(56, 30) / (writes ? 100 : 115)})`}>
-                <Padlock tone={toneOf(by)} />
-              </g>
-            </Appear>
-          ))}
+        {locks.map(({ by, writes }, i) => (
+          <Appear key={`lock ${by} ${writes}`} x={first + 2 * cell.width + gap - 2 - i * size(26, 18)} y={size(14, 7)}>
+            <Padlock tone={toneOf(by)} scale={size(56, 30) / (writes ? 100 : 115)} />
+          </Appear>
+        ))}
       </Presence>
-    </>
+    </g>
   )
 }
 
@@ -193,23 +149,17 @@ interface ValueProps extends Size, Pick<PartProps, 'layout'> {
 }
 
 /** One version of a row. It is dashed, in the colour of its writer, until that transaction commits. */
-export function Value({
-  version: { value, by, committed },
-  layout,
-  width,
-  height,
-  isNoted,
-  isStale,
-  lock,
-  ...props
-}: ValueProps) {
+export function Value({ version, layout, width, height, font, isNoted, isStale, lock }: ValueProps) {
+  const { value, by, committed } = version
   const text = String(value ?? 'deleted')
   const tone = isStale ? 'gold' : toneOf(by)
-  const font = Math.max(layout.small, Math.min(props.font, (width - 10) / textWidth(text, 1, 700)))
   const writer = by === 'start' ? '' : `by ${by.slice(0, 2)}`
   const pending = width > layout.small * 7.4 ? 'not committed' : 'private'
   const about = isStale ? 'out of date' : isNoted ? (lock ?? (committed ? writer : pending)) : ''
+  const noteY = height / 2 + Math.max(layout.size(17, 14), height / 4) - 5
+  const noteLook = isStale ? { color: paint('warn'), weight: 640 } : { color: paint('dim') }
   const note = height >= 38 && textWidth(about, layout.small, 640) < width - 2 ? about : ''
+  const valueY = height / 2 - (note === '' ? 0 : 2 + font * 0.35)
   return (
     <>
       <m.rect
@@ -223,20 +173,8 @@ export function Value({
         strokeWidth={2}
         strokeDasharray={committed ? undefined : '5 4'}
       />
-      <Label x={width / 2} y={height / 2 + (note === '' ? font * 0.35 : -2)} size={font} weight={640}>
-        {fitLine(text, width - 6, font, 700)}
-      </Label>
-      {note !== '' && (
-        <Label
-          x={width / 2}
-          y={height / 2 + Math.max(layout.size(17, 14), height / 4)}
-          size={layout.small}
-          tone={isStale ? 'warn' : 'dim'}
-          weight={isStale ? 640 : 450}
-        >
-          {note}
-        </Label>
-      )}
+      <Label text={text} x={width / 2} y={valueY} width={width - 8} size={font} weight={640} />
+      <Label text={note} x={width / 2} y={noteY} size={layout.small} {...noteLook} />
     </>
   )
 }

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import { Bubble, Indoors, type Mood, Person } from '../../../../ui/index.ts'
-import { paint } from '../Label.tsx'
+import { Bubble, Indoors, type Mood, Person, type Point, Stroke } from '../../../../ui/index.ts'
+import { paint } from '../marks.tsx'
 import type { PartProps } from './props.ts'
 import type { RoomLayout } from './room-layout.ts'
 import { onCall } from './Roster.tsx'
@@ -47,64 +47,47 @@ export const Backdrop = memo(function Backdrop({ layout, gone, isDark }: Backdro
   const { width, height, ground, unit, house, isWard, narrow, seats } = layout
   const floor = ground - 26 * unit
   const edge = ground + 10 * unit
+  // Of two sessions on one side, the first stands on a gallery.
+  const galleries = seats.filter(({ y }) => y < floor)
+  const beam = `M${house.x + house.width * 0.25},${house.y + house.height}h${house.width / 2}L${width / 2 + 220 * unit},${ground}q${-220 * unit},${18 * unit} ${-440 * unit},0z`
+  const windowAt = (way: number) => ({ x: width / 2 + way * (house.width / 2 + 92 * unit), y: ground - 360 * unit })
   return (
     <g aria-hidden="true">
       <Indoors {...{ width, height, floor }} wall="wall-cool" panels={narrow ? 40 : 120 * unit} />
-      {/* Of two sessions on one side, the first stands on a gallery. */}
-      {seats
-        .filter(({ y }) => y < floor)
-        .map(({ id, area, y }) => (
-          <rect
-            key={id}
-            x={area.x}
-            y={y}
-            width={area.width * 0.6}
-            height={12 * unit}
-            rx={3}
-            fill={paint('scene-wood')}
-          />
-        ))}
+      {galleries.map(({ id, area, y }) => (
+        <rect key={id} x={area.x} y={y} width={area.width * 0.6} height={12 * unit} rx={3} fill={paint('scene-wood')} />
+      ))}
       {isWard && !narrow && (
         <>
           <rect className="tx-fades" width={width} height={edge} fill={isDark ? '#12205cc0' : '#12205c00'} />
-          <path
-            className="tx-fades"
-            d={`M${house.x + house.width * 0.25},${house.y + house.height}h${house.width / 2}L${width / 2 + 220 * unit},${ground}q${-220 * unit},${18 * unit} ${-440 * unit},0z`}
-            fill={isDark ? '#dfe8ff45' : '#dfe8ff00'}
-          />
+          <path className="tx-fades" d={beam} fill={isDark ? '#dfe8ff45' : '#dfe8ff00'} />
           {seats.map(({ id, door, inward }) => (
             <g key={id} transform={`translate(${door} ${floor}) scale(${inward * unit * 0.82} ${unit * 0.94})`}>
               <Door isOpen={gone.includes(id)} />
             </g>
           ))}
           <rect y={edge} width={width} height={height - edge} fill={paint('scene-light')} />
-          {[-1, 1].map((way) => (
-            <g
-              key={way}
-              transform={`translate(${width / 2 + way * (house.width / 2 + 92 * unit)} ${ground - 360 * unit}) scale(${unit * 0.8})`}
-            >
-              <Window hasMoon={way === 1} isDark={isDark} />
-            </g>
-          ))}
+          <Window {...windowAt(-1)} scale={unit * 0.8} isDark={isDark} />
+          <Window {...windowAt(1)} scale={unit * 0.8} isDark={isDark} hasMoon />
         </>
       )}
     </g>
   )
 })
 
-function Window({ hasMoon, isDark }: { hasMoon: boolean; isDark: boolean }) {
+function Window({ x, y, scale, hasMoon, isDark }: Point & { scale: number; hasMoon?: boolean; isDark: boolean }) {
   const [frame, sky, roofs] = isDark ? ['#6c7db0', '#232f66', '#182250'] : [FRAME, DUSK, ROOFS]
   return (
-    <>
+    <g transform={`translate(${x} ${y}) scale(${scale})`}>
       <path d="M-62,76V-20a62,62 0 0 1 124,0V76z" style={{ fill: frame }} />
       <path d="M-54,70V-20a54,54 0 0 1 108,0V70z" fill={sky} />
       <path d="M-54,70V44h18v-14h20v22h22v-32h22v18h26v32z" fill={roofs} />
       <path d="M-29,38h5v6h-5zM13,28h5v6h-5zM13,46h5v6h-5zM38,48h5v6h-5z" fill={STAR} />
-      <path className="tx-line-art" d="M-30,-28h0M-16,-50h0M-24,12h0M38,10h0" stroke={STAR} strokeWidth={3.5} />
+      <Stroke d="M-30,-28h0M-16,-50h0M-24,12h0M38,10h0" color={STAR} width={3.5} />
       {hasMoon && <path d="M24,-52a17,17 0 1 0 18,22a15,15 0 0 1 -18,-22z" fill={STAR} />}
       <path d="M-2.5,-76h5V70h-5zM-56,-6H56v5H-56z" style={{ fill: frame }} />
       <rect x={-70} y={70} width={140} height={10} rx={4} style={{ fill: frame }} />
-    </>
+    </g>
   )
 }
 
@@ -129,21 +112,14 @@ export function Patient({ database, layout }: PartProps) {
   const { house, size, small, ground, unit, width } = layout
   const count = onCall(database).length
   const x = width / 2 - 128 * unit
+  const to = { x: x + 92 * unit, y: ground - 122 * unit }
+  const within = { ...house, width: house.width + 60, height: ground - house.y - 78 * unit }
   return (
     <g className="tx-row">
       <g transform={`translate(${x} ${ground}) scale(${unit})`} aria-hidden="true">
         <Bed mood={count === 0 ? 'worried' : 'calm'} />
       </g>
-      {count === 0 && (
-        <Bubble
-          to={{ x: x + 92 * unit, y: ground - 122 * unit }}
-          side="right"
-          title="Nobody is on call!"
-          size={size(20, small)}
-          within={{ ...house, width: house.width + 60, height: ground - house.y - 78 * unit }}
-          bad
-        />
-      )}
+      {count === 0 && <Bubble {...{ to, within }} side="right" title="Nobody is on call!" size={size(20, small)} bad />}
     </g>
   )
 }

@@ -1,7 +1,8 @@
+import { sum } from 'd3'
 import { rowText } from '../../narration/database/words.ts'
 import { statementFacts } from '../../view-model/database/line-facts.ts'
 import type { AnswerFacts, DatabaseView, LineView, StatementFacts } from '../../view-model/view-types.ts'
-import { fit, wrap } from '../Label.tsx'
+import { fit, wrap } from '../marks.tsx'
 import { sideOf } from './room-layout.ts'
 
 /** A statement that has run, or is planned. */
@@ -23,23 +24,22 @@ export interface Step extends StatementFacts, AnswerFacts {
   operand?: number | undefined
 }
 
+const endOf = ({ answeredAt }: LineView): number => answeredAt ?? Infinity
+
 /** The statements that were under way at the same time as this one. */
 const concurrentWith = (line: LineView, lines: readonly LineView[]): LineView[] =>
-  lines.filter(
-    (other) => other !== line && other.at < (line.answeredAt ?? Infinity) && line.at < (other.answeredAt ?? Infinity),
-  )
+  lines.filter((other) => other !== line && other.at < endOf(line) && line.at < endOf(other))
 
 /** A statement that waited stands after the last one that overtook it, and a deadlock's victim before those that it frees. */
 function placeOf(line: LineView, lines: readonly LineView[]): number {
-  const { at, answeredAt, state, code } = line
+  const { at, state, code } = line
   if (state === 'waits') return at
   const others = concurrentWith(line, lines)
   if (code === 'deadlock')
     return others.some((other) => other.at < at) ? at : Math.max(at, ...others.map((other) => other.at + 0.25))
   const before = others.filter(
     (other) =>
-      other.code === 'deadlock' ||
-      (other.at > at && other.answeredAt !== null && other.answeredAt <= (answeredAt ?? Infinity)),
+      other.code === 'deadlock' || (other.at > at && other.answeredAt !== null && other.answeredAt <= endOf(line)),
   )
   return Math.max(at, ...before.map((other) => Math.max(at, other.at) + 0.5))
 }
@@ -99,12 +99,7 @@ export function wordingsOf(step: Step): string[] {
   const row = rowText(step.row)
   if (state === 'waits') return [`waits for ${row}`, 'waits']
   if (state === 'failed') return [`${step.type}: aborted`, 'aborted']
-  const wordings = (verb: string, number: number) => [
-    `${verb} ${row} = ${number}`,
-    `${verb} ${row}=${number}`,
-    `${verb} ${number}`,
-    verb,
-  ]
+  const wordings = (verb: string, n: number) => [`${verb} ${row} = ${n}`, `${verb} ${row}=${n}`, `${verb} ${n}`, verb]
   if (writes === undefined)
     return value === undefined ? [state === 'done' ? 'read no row' : text, 'read'] : wordings('read', value)
   return writes.plusRead
@@ -129,14 +124,10 @@ export const heightOf = ({ rows, answerRow }: Entry): number => Math.max(rows.le
  */
 export function entriesOf(database: DatabaseView, side: number, length: number, count: number): Entry[] {
   const entries = allOf(database, side, length, Math.max(1, count - 1))
-  while (entries.length > 1 && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
-    entries.splice(
-      Math.max(
-        0,
-        entries.findLastIndex(({ state }) => state === 'later'),
-      ),
-      1,
-    )
+  while (entries.length > 1 && sum(entries, heightOf) > count) {
+    const later = entries.findLastIndex(({ state }) => state === 'later')
+    entries.splice(Math.max(0, later), 1)
+  }
   return entries
 }
 

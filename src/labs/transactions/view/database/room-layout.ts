@@ -6,6 +6,7 @@ const TONES = ['blue', 'orange', 'pink', 'violet']
 
 /** The colour of a session, and of its transactions. */
 export const toneOf = (id: string): string => TONES[Number(id[1]) - 1] ?? 'grey'
+export const colorOf = (id: string): string => `var(--${toneOf(id)})`
 export const hueOf = (id: string): number | null => HUES[Number(id[1]) - 1] ?? null
 
 /** Odd sessions stand on the left. */
@@ -28,10 +29,7 @@ export interface Seat {
   door: number
 }
 
-export interface RoomLayout extends Layout {
-  width: number
-  height: number
-  narrow: boolean
+export interface RoomLayout extends Layout, Room {
   /** The sessions are the two doctors. */
   isWard: boolean
   /** The line of time has room for the locks. */
@@ -55,7 +53,7 @@ export function roomLayout(
   room: Room,
   sessions: readonly ProcessId[],
   isWard: boolean,
-  hasLockBars = false,
+  hasLockBars: boolean,
 ): RoomLayout {
   const { width, height, narrow } = room
   const zoom = clamp(Math.min(width / 1400, height / 630), 0.4, 1.25)
@@ -64,7 +62,7 @@ export function roomLayout(
   const { house, sides, unit } = parts
   const seats = sessions.map((id) => {
     const mates = sessions.filter((other) => sideOf(other) === sideOf(id))
-    return seatIn(sides[sideOf(id)] as Box, id, mates, narrow, size, unit)
+    return seatIn(sides[sideOf(id)] as Box, id, mates, { narrow, size, unit })
   })
   const spots = new Map<ProcessId, Spot>([
     ['db', { x: width / 2, y: house.y + house.height / 2, width: house.width, height: house.height }],
@@ -123,14 +121,9 @@ function stacked({ width, height }: Room, _size: Size, isWard: boolean) {
   }
 }
 
-function seatIn(
-  side: Box,
-  id: ProcessId,
-  mates: readonly ProcessId[],
-  narrow: boolean,
-  size: Size,
-  unit: number,
-): Seat {
+type Scale = Pick<RoomLayout, 'narrow' | 'size' | 'unit'>
+
+function seatIn(side: Box, id: ProcessId, mates: readonly ProcessId[], { narrow, size, unit }: Scale): Seat {
   const inward = sideOf(id) === 0 ? 1 : -1
   const from = (offset: number): number => (inward === 1 ? side.x + offset : side.x + side.width - offset)
   const door = from(56 * unit)

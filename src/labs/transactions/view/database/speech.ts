@@ -1,79 +1,76 @@
-import type { Mood } from '../../../../ui/index.ts'
-import type { DatabaseView, LineView } from '../../view-model/view-types.ts'
-import { fit } from '../Label.tsx'
-
-/** What a session's figure says about its last answer. */
-export interface Speech {
-  title?: string
-  text?: string | undefined
-  color?: string | undefined
-  mood: Mood
-  bad?: boolean
-  /** A doctor who has signed off and committed. */
-  hasLeft?: boolean
-}
+import { type Mood, type Speech, useSpeeches } from '../../../../ui/index.ts'
+import type { DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
+import { fit } from '../marks.tsx'
 
 export const nameIn = ({ doctors }: DatabaseView, id: string): string => doctors?.[Number(id[1]) - 1] ?? id
 
 const isCommit = ({ verb, isRolledBack }: LineView): boolean => verb === 'commit' && !isRolledBack
 
+const SILENT: Speech = { mood: 'calm', title: [], text: [] }
 const OPENINGS = new Set<LineView['verb']>(['begin', 'setTransaction', 'setSession', 'setAutocommit'])
 
-export function speechOf(database: DatabaseView, id: string): Speech {
-  const session = database.sessions.find((one) => one.id === id)
-  if (session?.status !== 'up') return { mood: 'worried' }
-  if (session.isLost) return { title: 'Rolled back!', text: 'I must start again.', mood: 'worried' }
-  if (session.waitsFor.length > 0) {
-    const holders = session.waitsFor.map((other) => nameIn(database, other.slice(0, 2)))
-    return { title: 'I have to wait.', text: `${holders.join(' and ')} holds the lock.`, mood: 'worried' }
-  }
-  const own = database.lines.filter((line) => line.session === id && line.answer !== null)
-  return doctorSpeech(database, id, own) ?? plainSpeech(own.at(-1))
+const says = (mood: Mood, title: string, text?: string): Speech => ({ mood, title: [title], text: text ? [text] : [] })
+const remarks = (text: string): Speech => ({ mood: 'calm', title: [], text: [text] })
+
+const answeredIn = ({ lines }: DatabaseView, id: string): LineView[] =>
+  lines.filter((line) => line.session === id && line.answer !== null)
+
+/** Whether a doctor has signed off and committed. */
+export function hasLeft(database: DatabaseView, id: string): boolean {
+  const { rows, sessions } = database
+  const [before, last] = [-2, -1].map((i) => answeredIn(database, id).at(i))
+  const duty = rows.find((row) => row.id === nameIn(database, id))?.versions.findLast((one) => one.committed)
+  const isIdle = sessions.some(
+    (one) => one.id === id && one.status === 'up' && !one.isLost && one.waitsFor.length === 0,
+  )
+  return isIdle && duty?.value === 'false' && last?.state === 'done' && isCommit(last) && !before?.isSkipped
+}
+
+/** What a session says about its open statement, or about the answer to its last one. */
+export function useSpeechOf(database: DatabaseView, session: SessionView): Speech {
+  const { id, status, isLost } = session
+  const own = answeredIn(database, id)
+  const lastWords = () => doctorSpeech(database, id, own) ?? plainSpeech(own.at(-1))
+  const { speechOf } = useSpeeches<SessionView>({
+    request({ waitsFor }) {
+      const holders = waitsFor.map((other) => nameIn(database, other.slice(0, 2)))
+      return holders.length > 0 ? says('worried', 'I have to wait.', `${holders.join(' and ')} holds the lock.`) : null
+    },
+    answer: ({ verdict }) => (verdict === 'wrong' ? {} : { color: undefined, subject: null, ...lastWords() }),
+  })
+  if (status !== 'up') return { ...SILENT, mood: 'worried' }
+  if (isLost) return says('worried', 'Rolled back!', 'I must start again.')
+  // A doctor speaks before the first statement too.
+  return speechOf(session) ?? (own.length === 0 ? lastWords() : SILENT)
 }
 
 function plainSpeech(line: LineView | undefined): Speech {
-  if (line === undefined) return { mood: 'calm' }
+  if (line === undefined) return SILENT
   const { verb, state, transaction, answer, reason = '', changed } = line
-  if (state === 'failed')
-    return {
-      title: 'Refused!',
-      text: fit(reason, 64),
-      mood: 'worried',
-      bad: true,
-      color: 'var(--warn)',
-    }
-  if (state === 'unknown') return { title: 'No answer.', text: 'Did it commit?', mood: 'worried' }
-  if (isCommit(line)) return { title: 'Committed.', mood: 'happy' }
-  if (verb === 'commit' || verb === 'rollback') return { title: 'Rolled back.', mood: 'calm' }
-  if (OPENINGS.has(verb)) return { text: `I begin transaction ${transaction}.`, mood: 'calm' }
-  if (changed === undefined) return { text: `I see ${fit(answer ?? '', 56)}.`, mood: 'calm' }
-  return { text: changed === 0 ? 'No row has changed.' : 'I have made my change.', mood: 'calm' }
+  if (state === 'failed') return { ...says('worried', 'Refused!', fit(reason, 64)), color: 'var(--warn)' }
+  if (state === 'unknown') return says('worried', 'No answer.', 'Did it commit?')
+  if (isCommit(line)) return says('happy', 'Committed.')
+  if (verb === 'commit' || verb === 'rollback') return says('calm', 'Rolled back.')
+  if (OPENINGS.has(verb)) return remarks(`I begin transaction ${transaction}.`)
+  if (changed === undefined) return remarks(`I see ${fit(answer ?? '', 56)}.`)
+  return remarks(changed === 0 ? 'No row has changed.' : 'I have made my change.')
 }
 
 /** Null for a statement that is not part of the doctors' story. */
 function doctorSpeech(database: DatabaseView, id: string, own: readonly LineView[]): Speech | null {
-  const { doctors, rows } = database
   const name = nameIn(database, id)
-  const other = doctors?.find((one) => one !== name)
+  const other = database.doctors?.find((one) => one !== name)
   if (other === undefined || name === id) return null
   const last = own.at(-1)
-  if (last === undefined || last.verb === 'begin') return { title: 'Can I go home?', mood: 'calm' }
-  if (last.sqlState === '40001') return { title: 'Refused!', text: 'I am still on call.', mood: 'worried' }
+  if (last === undefined || last.verb === 'begin') return says('calm', 'Can I go home?')
+  if (last.sqlState === '40001') return says('worried', 'Refused!', 'I am still on call.')
   if (last.state !== 'done') return null
   const counted = own.findLast(({ duty }) => duty === 'count')
   const isCovered = counted?.count === '2'
-  if (last === counted)
-    return isCovered
-      ? { title: 'Two are on call.', text: 'So I can go home.', mood: 'happy' }
-      : {
-          title: `I count ${counted.count ?? counted.answer} on call.`,
-          text: 'So I stay.',
-          mood: 'calm',
-        }
-  if (last.isSkipped || (isCommit(last) && own.at(-2)?.isSkipped)) return { title: 'I stay on call.', mood: 'calm' }
+  if (last === counted && isCovered) return says('happy', 'Two are on call.', 'So I can go home.')
+  if (last === counted) return says('calm', `I count ${counted.count ?? counted.answer} on call.`, 'So I stay.')
+  if (last.isSkipped || (isCommit(last) && own.at(-2)?.isSkipped)) return says('calm', 'I stay on call.')
   const text = isCovered ? `${other} is on call.` : 'I know that I should stay.'
-  if (last.duty === 'sign off' && last.doctor === name) return { title: 'I sign off.', text, mood: 'calm' }
-  const isOff = rows.find((row) => row.id === name)?.versions.findLast((one) => one.committed)?.value === 'false'
-  if (!isCommit(last) || !isOff) return null
-  return { mood: 'happy', hasLeft: true }
+  if (last.duty === 'sign off' && last.doctor === name) return says('calm', 'I sign off.', text)
+  return hasLeft(database, id) ? { ...SILENT, mood: 'happy' } : null
 }

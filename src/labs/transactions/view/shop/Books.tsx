@@ -1,10 +1,10 @@
 import { plural } from '../../../../kit/index.ts'
-import { DataTable, Facts, type LabProps } from '../../../../ui/index.ts'
+import { DataTable, Facts, type LabProps, Section } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
-import type { CustomerView, ShopView } from '../../view-model/shop/view-types.ts'
-import '../tools.css'
+import type { CustomerView } from '../../view-model/shop/view-types.ts'
+import type { TransactionsView } from '../../view-model/view-types.ts'
 
-type Props = LabProps<unknown> & { shop: ShopView }
+type Props = LabProps<TransactionsView>
 
 const PROTOCOLS = {
   saga: 'In a saga each step commits on its own, and is compensated if a later one fails.',
@@ -16,12 +16,12 @@ const activityOf = ({ place, drink, order }: CustomerView): string =>
   place === 'away' ? 'wants nothing' : `${place === 'line' ? 'waits for' : 'fetches'} ${drink} (${order})`
 
 /** Money, beans, drinks and customers. */
-export function Books({ shop, onSelect }: Props) {
+export function Books({ view: { shop }, onSelect }: Props) {
+  if (shop === null) return null
   const { drawer, purses, beans, fetched, poured, writtenOff } = shop.books
   return (
     <>
-      <section className="section">
-        <h3 className="section-title">Accounts</h3>
+      <Section title="Accounts">
         <p className="shop-says">The desk coordinates each order; b1 and b2 are baristas. {PROTOCOLS[shop.commit]}</p>
         <Facts
           facts={[
@@ -31,13 +31,11 @@ export function Books({ shop, onSelect }: Props) {
             ['Written off', `${writtenOff} not fetched, ${poured} poured away`, writtenOff + poured > 0],
           ]}
         />
-      </section>
-      <section className="section">
-        <h3 className="section-title">Customers</h3>
+      </Section>
+      <Section title="Customers">
         <DataTable
           label="Customers"
           rows={shop.customers}
-          rowKey={({ id }) => id}
           columns={[
             {
               title: 'Who',
@@ -52,16 +50,16 @@ export function Books({ shop, onSelect }: Props) {
             { title: 'Now', cell: activityOf },
           ]}
         />
-      </section>
+      </Section>
     </>
   )
 }
 
 /** The durable state of each service: logs, idempotency keys, votes and the outbox. */
-export function Disks({ shop, onSelect }: Props) {
+export function Disks({ view: { shop }, onSelect }: Props) {
+  if (shop === null) return null
   return (
-    <section className="section">
-      <h3 className="section-title">On disk: survives a crash</h3>
+    <Section title="On disk: survives a crash">
       {shop.commit === 'saga' && shop.publish === 'outbox' && (
         <p className="shop-says">
           {shop.outbox.length === 0
@@ -75,18 +73,15 @@ export function Disks({ shop, onSelect }: Props) {
             <button type="button" className="link-button" onClick={() => onSelect(id)}>
               {id}
             </button>
-            {lines.length === 0 ? (
-              <span className="dim">nothing on disk</span>
-            ) : (
-              lines.map((line) => (
-                <code key={line} data-promise={promises.includes(line) || undefined}>
-                  {line}
-                </code>
-              ))
-            )}
+            {lines.length === 0 && <span className="dim">nothing on disk</span>}
+            {lines.map((line) => (
+              <code key={line} data-promise={promises.includes(line) || undefined}>
+                {line}
+              </code>
+            ))}
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   )
 }

@@ -1,9 +1,19 @@
 import { capitalize } from '../../../../kit/index.ts'
-import { Appear, Bubble, pathOf, Presence, Server, StatusBadge, textWidth } from '../../../../ui/index.ts'
+import {
+  Appear,
+  Bubble,
+  Label,
+  pathOf,
+  Presence,
+  Server,
+  StatusBadge,
+  Stroke,
+  textWidth,
+} from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import { PRICE, type Service } from '../../protocol/shop/config.ts'
 import type { MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { Label, Padlock, paint, Sign } from '../Label.tsx'
+import { CHALK, Padlock, paint, Sign } from '../marks.tsx'
 import { Bean, Brewer, Coins, Cup, Cylinder, Sack, Shelf, Spill, Till, toneOf } from './art.tsx'
 import { describeInShop } from './describe.ts'
 import type { FloorLayout } from './floor-layout.ts'
@@ -23,23 +33,14 @@ export function LostReply({ layout }: Pick<PartProps, 'layout'>) {
   const route = layout.route?.('desk', 'till')
   if (!route) return null
   const at = route(0.22)
+  const color = paint('fault')
+  const words = { x: at.x + layout.size(26, 16), y: at.y, size: layout.size(18, 14), weight: 700, color }
   return (
     <g aria-hidden="true">
-      <path className="tx-line-art" d={pathOf(route, 0.22)} stroke={paint('fault')} strokeWidth={3} />
-      <circle cx={at.x} cy={at.y} r={layout.size(17, 11)} fill={paint('fault')} />
+      <Stroke d={pathOf(route, 0.22)} color={color} width={3} />
+      <circle cx={at.x} cy={at.y} r={layout.size(17, 11)} fill={color} />
       <Sign name="cross" tone="on-strong" {...at} scale={layout.size(10, 7) / 10} />
-      {!layout.narrow && (
-        <Label
-          x={at.x + layout.size(26, 16)}
-          y={at.y + layout.size(6, 5)}
-          size={layout.size(18, layout.small)}
-          weight={700}
-          tone="fault"
-          anchor="start"
-        >
-          The reply is lost.
-        </Label>
-      )}
+      {!layout.narrow && <Label text="The reply is lost." {...words} anchor="start" />}
     </g>
   )
 }
@@ -64,58 +65,43 @@ export function Receipt({ shop, ticket, layout }: PartProps) {
   const isLate = ticket !== undefined && ticket.order === shop.lateCharge
   const height = (Math.max(0.3, lines.length) + 0.6) * lead
   const slot = y - 96 * art
+  const paper = `M${-width / 2},${height}V0${`l${width / 16},5l${width / 16},-5`.repeat(8)}V${height}z`
+  const label = `The till’s record: ${lines.join(', ')}`
+  const refundInk = paint(isRepeated ? 'on-strong' : 'violet')
+  const lookOf = (i: number) => ({ weight: i === 0 ? 700 : 520, color: i < 2 ? undefined : refundInk })
+  const bubble = narrow
+    ? ({ to: { x, y: y - 146 * art }, tail: 7, shift: 20 } as const)
+    : ({
+        to: { x: x + width / 2 + 5, y: slot - lead * 0.8 },
+        side: 'right',
+        tail: 12,
+        shift: layout.pitch < 240 ? -18 : 0,
+      } as const)
+  const answer = (isLate ? ['Too late:', 'cancelled!'] : ['Already', 'refunded!']).join(narrow ? ' ' : '\n')
   return (
     <>
       {hasReceipt(layout) && lines.length > 0 && (
-        <g
-          className="tx-row"
-          transform={`translate(${x} ${slot - height})`}
-          role="img"
-          aria-label={`The till’s record: ${lines.join(', ')}`}
-        >
-          <path
-            d={`M${-width / 2},${height}V0${`l${width / 16},5l${width / 16},-5`.repeat(8)}V${height}z`}
-            fill={paint('panel')}
-            stroke={paint('line-strong')}
-          />
+        <g className="tx-row" transform={`translate(${x} ${slot - height})`} role="img" aria-label={label}>
+          <path d={paper} fill={paint('panel')} stroke={paint('line-strong')} />
           {isRepeated && (
             <rect x={5 - width / 2} y={2.42 * lead} width={width - 10} height={lead} rx={4} fill={paint('violet')} />
           )}
           {lines.map((line, i) => (
-            <Label
-              key={line}
-              y={(i + 1.18) * lead}
-              size={size(15, small)}
-              weight={i === 0 ? 700 : 520}
-              tone={i < 2 ? 'ink' : isRepeated ? 'on-strong' : 'violet'}
-            >
-              {line}
-            </Label>
+            <Label key={line} text={line} y={(i + 0.9) * lead} size={size(15, small)} {...lookOf(i)} />
           ))}
           <rect x={-width / 2 - 6} y={height - 2} width={width + 12} height={7} rx={3.5} fill="#39425a" />
         </g>
       )}
-      {(isRepeated || isLate) && (
-        <Bubble
-          to={narrow ? { x, y: y - 146 * art } : { x: x + width / 2 + 5, y: slot - lead * 0.8 }}
-          side={narrow ? 'above' : 'right'}
-          tail={narrow ? 7 : 12}
-          shift={narrow ? 20 : layout.pitch < 240 ? -18 : 0}
-          text={(isLate ? 'Too late:\ncancelled!' : 'Already\nrefunded!').replace('\n', narrow ? ' ' : '\n')}
-          size={size(16, small)}
-          hue={7}
-        />
-      )}
+      {(isRepeated || isLate) && <Bubble {...bubble} text={answer} size={size(16, small)} hue={7} />}
     </>
   )
 }
 
 export function Station({ id, ...props }: PartProps & { id: Service }) {
   const { shop, layout } = props
-  const { size, narrow, small, art, names } = layout
+  const { size, narrow, art } = layout
   const foot = layout.foot(layout.services.indexOf(id))
   const status = statusOf(shop, id)
-  const { text, isBad } = holdingOf(id, shop)
   const badgeY = (id === 'till' && hasReceipt(layout) ? -48 : -100) * art
   return (
     <>
@@ -129,34 +115,8 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
             {id === 'stock' && (status === 'down' ? <Spill /> : <Sack isEmpty={shop.books.beans === 0} />)}
             {id === 'shelf' && <Shelf />}
           </g>
-          {!narrow && <StatusBadge x={0} y={badgeY} r={size(16, 11)} />}
-          <Label
-            x={narrow ? 0 : 14}
-            y={narrow ? 23 : names * 0.56}
-            size={size(23, 18)}
-            weight={700}
-            tone={!narrow ? 'tx-chalk' : status === 'down' ? 'fault' : 'ink'}
-          >
-            {capitalize(id)}
-          </Label>
-          {!narrow && (
-            <g
-              transform={`translate(${-textWidth(capitalize(id), size(23, 18), 700) / 2 - 6} ${names * 0.56 - size(8, 7)})`}
-            >
-              <Cylinder />
-            </g>
-          )}
-          {!narrow && (
-            <Label
-              y={names * 0.85}
-              size={size(16, small)}
-              tone={isBad ? 'tx-lit' : 'tx-chalk'}
-              weight={isBad ? 680 : 450}
-            >
-              {text}
-            </Label>
-          )}
-          {narrow && <StatusBadge x={42} y={17} r={10} />}
+          {narrow ? <StatusBadge x={42} y={17} r={10} /> : <StatusBadge x={0} y={badgeY} r={size(16, 11)} />}
+          <Name {...{ id, shop, layout }} />
         </g>
       </Server>
       {id === 'bar' &&
@@ -168,15 +128,24 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
   )
 }
 
-function Barista({
-  machine: { id, status, works, makes, isOnDuty },
-  shop,
-  art,
-}: {
-  machine: MachineView
-  shop: ShopView
-  art: number
-}) {
+/** A service's name, and on the front of the counter what it holds. */
+function Name({ id, shop, layout: { narrow, size, names } }: Omit<PartProps, 'ticket'> & { id: Service }) {
+  const name = { text: capitalize(id), size: size(23, 18), weight: 700 }
+  if (narrow) return <Label {...name} y={17} color={statusOf(shop, id) === 'down' ? paint('fault') : undefined} />
+  const { text, isBad } = holdingOf(id, shop)
+  const y = names * 0.56 - size(8, 7)
+  const look = isBad ? { color: paint('tx-lit'), weight: 680 } : { color: CHALK }
+  return (
+    <>
+      <Cylinder x={-textWidth(name.text, name.size, 700) / 2 - 6} y={y} />
+      <Label {...name} x={14} y={y} color={CHALK} />
+      <Label text={text} y={names * 0.85 - 5} size={size(16, 14)} {...look} />
+    </>
+  )
+}
+
+function Barista({ machine, shop, art }: { machine: MachineView; shop: ShopView; art: number }) {
+  const { id, status, works, makes, isOnDuty } = machine
   return (
     <Server id={id} label={`${describeInShop(shop, id)}${isOnDuty ? '' : ', off duty'}`}>
       <g transform={`translate(0 ${70 * art - 1}) scale(${art})`} opacity={status === 'down' || !isOnDuty ? 0.22 : 1}>
@@ -220,9 +189,7 @@ function Belongings({ id, shop, ticket, layout }: PartProps & { id: Service }) {
       )}
       {(id === 'bar' ? shop.queue.slice(0, 5) : []).map((order, i) => (
         <Appear key={order} x={-20 - i * 34} y={-139}>
-          <g transform="scale(0.62)">
-            <Cup tone={toneOf(order)} />
-          </g>
+          <Cup tone={toneOf(order)} scale={0.62} />
         </Appear>
       ))}
       {lockedFor !== null && layout.narrow && (

@@ -1,7 +1,7 @@
-import { Bubble, Machine, Server, textWidth } from '../../../../ui/index.ts'
+import { Bubble, inset, Label, Machine, middleOf, Server, Stroke } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import { isToldToAbort } from '../../view-model/shop/focus.ts'
-import { Label, paint } from '../Label.tsx'
+import { CHALK, paint } from '../marks.tsx'
 import { WOOD } from './art.tsx'
 import { type PartProps, statusOf } from './Counter.tsx'
 import { describeInShop } from './describe.ts'
@@ -23,46 +23,26 @@ export function Desk({ shop, ticket, layout }: PartProps) {
   const role = shop.commit === 'saga' ? 'orchestrator' : 'coordinator'
   const protocol = shop.commit === 'saga' ? 'Saga' : 'Two-phase commit'
   const state = isDown ? 'crashed' : status
-  const text = { x: 56 - width / 2, anchor: 'start' } as const
+  const text = { x: 56 - width / 2, anchor: 'start', size: small } as const
+  const job = status !== 'up' ? state : shop.commit === 'saga' ? 'saga orchestrator' : '2PC coordinator'
+  const sign = `${protocol}: the order desk is the ${role}${status === 'up' ? '' : ` (${state})`}`
+  const place = { x: narrow ? 27 - width / 2 : 0, y: base - robot / 2 }
+  const bar = { x: -width / 2, width, height: beam, rx: beam / 3 }
   return (
     <Server id="desk" label={`${describeInShop(shop, 'desk')}, the ${role}`}>
-      <g transform={`translate(${narrow ? 27 - width / 2 : 0} ${base - robot / 2})`}>
-        <Machine size={robot} color="var(--teal)" text={robot > 58 ? 'desk' : ''} face="calm" />
-      </g>
+      <Machine {...place} size={robot} color="var(--teal)" text={robot > 58 ? 'desk' : ''} />
       {narrow ? (
         <>
-          <Label {...text} y={-11} size={18} weight={700}>
-            Order desk
-          </Label>
-          <Label {...text} y={7} size={small} tone={isDown ? 'fault' : 'dim'} weight={isDown ? 680 : 450}>
-            {status !== 'up' ? state : shop.commit === 'saga' ? 'saga orchestrator' : '2PC coordinator'}
-          </Label>
-          <Label {...text} y={24} size={small} weight={660}>
-            {`log: ${logged}`}
-          </Label>
+          <Label {...text} text="Order desk" y={-17} size={18} weight={700} />
+          <Label {...text} text={job} y={2.5} color={paint(isDown ? 'fault' : 'dim')} weight={isDown ? 680 : 400} />
+          <Label {...text} text={`log: ${logged}`} y={19.5} weight={660} />
         </>
       ) : (
         <g transform={`translate(0 ${base})`}>
-          <rect
-            className="tx-fades"
-            x={-width / 2}
-            {...{ width }}
-            height={beam}
-            rx={beam / 3}
-            fill={paint(isDown ? 'tx-off' : 'tx-paint')}
-          />
+          <rect className="tx-fades" {...bar} fill={paint(isDown ? 'tx-off' : 'tx-paint')} />
           <rect x={-width / 2 - 4} width={width + 8} height={beam / 6} rx={beam / 10} fill={WOOD} />
-          <Label y={beam * 0.75} size={size(18, small)} weight={660} tone="tx-chalk">
-            {`${protocol}: the order desk is the ${role}${status === 'up' ? '' : ` (${state})`}`}
-          </Label>
-          <g transform={`translate(${robot * 0.62 + size(26, 14)} 0)`}>
-            <Log
-              {...{ layout, isShut, logged, title }}
-              hasCommit={ticket?.hasCommit}
-              width={size(206, 148)}
-              height={Math.max(48, robot * 0.92)}
-            />
-          </g>
+          <Label text={sign} y={beam * 0.57} size={size(18, small)} weight={660} color={CHALK} />
+          <Log {...{ layout, robot, isShut, logged, title }} hasCommit={ticket?.hasCommit} />
         </g>
       )}
     </Server>
@@ -76,15 +56,8 @@ export function Question({ shop, ticket, layout: { desk, size, narrow } }: PartP
     ticket?.desk === null && (ticket.why !== null || ticket.cells.some((cell) => isToldToAbort(ticket, cell)))
   const text = ticket?.hasCommit ? 'Commit!' : isAsking ? 'Can you commit?' : isAborting ? 'Abort!' : undefined
   if (text === undefined || shop.commit === 'saga' || statusOf(shop, 'desk') !== 'up' || narrow) return null
-  return (
-    <Bubble
-      to={{ x: desk.x - size(60, 36), y: desk.y - size(22, 12) }}
-      side="left"
-      text={text}
-      size={size(21, 14)}
-      hue={6}
-    />
-  )
+  const to = { x: desk.x - size(60, 36), y: desk.y - size(22, 12) }
+  return <Bubble {...{ to, text }} side="left" size={size(21, 14)} hue={6} />
 }
 
 interface LogProps {
@@ -93,46 +66,41 @@ interface LogProps {
   logged: string
   hasCommit: boolean | undefined
   isShut: boolean
-  width: number
-  height: number
+  /** The size of the robot beside it. */
+  robot: number
 }
 
 const COVER = '#8a4b3c'
 
-/** A ring binder, whose lower left corner is the origin. */
-function Log({ layout: { size, small }, title, logged, hasCommit, isShut, width, height }: LogProps) {
+/** A ring binder that stands on the beam. */
+function Log({ layout: { size }, title, logged, hasCommit, isShut, robot }: LogProps) {
+  const width = size(206, 148)
+  const height = Math.max(48, robot * 0.92)
   const rim = size(6, 3)
-  const tone = isShut ? 'tx-chalk' : hasCommit ? 'green' : hasCommit === false ? 'dim' : 'ink'
-  const font = Math.max(small, Math.min(size(22, 15), (width - 8 * rim) / textWidth(logged, 1)))
-  const x = width / 2 + rim / 2
+  const color = paint(isShut ? 'tx-chalk' : hasCommit ? 'green' : hasCommit === false ? 'dim' : 'ink')
+  const page = { x: 2 * rim, y: rim, width: width - 3 * rim, height: height - 2 * rim }
+  const rings = [0.22, 0.5, 0.78].map((share) => `M${-rim / 2},${height * share}h${rim * 3}`).join('')
   return (
-    <g transform={`translate(0 ${-height})`}>
+    <g transform={`translate(${robot * 0.62 + size(26, 14)} ${-height})`}>
       <rect {...{ width, height }} rx={rim * 1.4} fill={COVER} />
-      {!isShut && (
-        <>
-          <rect
-            x={2 * rim}
-            y={rim}
-            width={width - 3 * rim}
-            height={height - 2 * rim}
-            rx={rim / 2}
-            fill={paint(tone === 'green' ? 'green-soft' : 'panel')}
-          />
-          <path d={`M${4 * rim},${height * 0.45}H${width - 3 * rim}`} stroke={paint('line-strong')} />
-        </>
-      )}
-      <path
-        className="tx-line-art"
-        d={[0.22, 0.5, 0.78].map((share) => `M${-rim / 2},${height * share}h${rim * 3}`).join('')}
-        stroke="#aab4c4"
-        strokeWidth={rim * 0.8}
+      {!isShut && <rect {...page} rx={rim / 2} fill={paint(hasCommit ? 'green-soft' : 'panel')} />}
+      {!isShut && <path d={`M${4 * rim},${height * 0.45}H${width - 3 * rim}`} stroke={paint('line-strong')} />}
+      <Stroke d={rings} color="#aab4c4" width={rim * 0.8} />
+      <Label
+        text={title}
+        x={middleOf(page).x}
+        y={height * 0.36 - 5}
+        size={size(15, 14)}
+        color={isShut ? color : paint('dim')}
       />
-      <Label x={x} y={height * 0.36} size={size(15, small)} tone={isShut ? tone : 'dim'}>
-        {title}
-      </Label>
-      <Label x={x} y={height * 0.69 + font * 0.35} size={font} weight={700} tone={tone}>
-        {logged}
-      </Label>
+      <Label
+        text={logged}
+        box={inset(page, 2.5 * rim)}
+        y={height * 0.69}
+        size={size(22, 15)}
+        weight={700}
+        color={color}
+      />
     </g>
   )
 }

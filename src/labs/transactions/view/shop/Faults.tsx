@@ -8,23 +8,20 @@ const linksOf = ({ cuts }: WorldView, ...ends: ProcessId[]) =>
   cuts.filter(({ from, to }) => ends.includes(from) && ends.includes(to))
 
 /** The services whose wire to the desk is whole. A repeated refund takes the room of the till's scissors. */
-export const wiredIn = (world: WorldView, hasRefund: boolean): string =>
-  SERVICES.filter((id) => linksOf(world, 'desk', id).length === 0 && !(hasRefund && id === 'till')).join()
+export const wiredIn = (world: WorldView, hasRefund: boolean): string[] =>
+  SERVICES.filter((id) => linksOf(world, 'desk', id).length === 0 && !(hasRefund && id === 'till'))
 
 /** The distance from a wire at which a button is clear of the message that rests on it. */
 const ASIDE = 58
 
 /** Scissors beside each of these wires. A phone has no room for them. */
-export const gapsOf = (layout: FloorLayout, wired: string): Gap[] =>
+export const gapsOf = (layout: FloorLayout, wired: readonly string[]): Gap[] =>
   layout.services.flatMap((id) => {
     const at = layout.narrow ? null : layout.route?.('desk', id)?.(0.2)
     return at && wired.includes(id) ? { id, at: { x: at.x - ASIDE, y: at.y + 3 }, left: ['desk'], right: [id] } : []
   })
 
-const WIRES = [...SERVICES.map((id) => ['desk', id]), ['stock', 'bar'], ...BARISTAS.map((id) => ['bar', id])] as [
-  string,
-  string,
-][]
+const WIRES = [...SERVICES.map((id) => ['desk', id]), ['stock', 'bar'], ...BARISTAS.map((id) => ['bar', id])]
 
 type FaultsProps = PartProps & Pick<LabProps<unknown>, 'world' | 'dispatch'>
 
@@ -34,26 +31,20 @@ type FaultsProps = PartProps & Pick<LabProps<unknown>, 'world' | 'dispatch'>
  */
 export function Faults(props: FaultsProps) {
   const { shop, layout, world, dispatch } = props
-  const cut = WIRES.flatMap(([a, b]) => {
+  const cut = WIRES.flatMap(([a = '', b = '']) => {
     const route = layout.route?.(a, b)
     if (!route || linksOf(world, a, b).length === 0 || (a === 'stock' && shop.commit !== 'saga')) return []
     const isUpright = a === 'desk' && !layout.narrow
     return { name: `${who(a)} and ${who(b)}`, route, isUpright, ...route(isUpright ? 0.2 : a === 'stock' ? 0.5 : 0.9) }
   })
   const [first] = cut
+  const wallEnd = (x: number, y: number, way: number) => ({ x: x + (way * layout.pitch) / 2, y: y + 3 })
   return (
     <>
       {cut.map(({ name, route, isUpright, x, y }) => (
         <g key={name}>
           <path className="shop-wire" style={{ stroke: 'var(--fault)' }} d={pathOf(route)} />
-          {isUpright && (
-            <Wall
-              line={[
-                { x: x - layout.pitch / 2, y: y + 3 },
-                { x: x + layout.pitch / 2, y: y + 3 },
-              ]}
-            />
-          )}
+          {isUpright && <Wall line={[wallEnd(x, y, -1), wallEnd(x, y, 1)]} />}
         </g>
       ))}
       {first && (

@@ -1,7 +1,7 @@
-import { Pill, type Point } from '../../../../ui/index.ts'
+import { Pill, type Point, Stroke } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import type { CellView } from '../../view-model/shop/view-types.ts'
-import { paint } from '../Label.tsx'
+import { paint } from '../marks.tsx'
 import { type PartProps, statusOf } from './Counter.tsx'
 import { isToldToAbort, isTorn } from '../../view-model/shop/focus.ts'
 import { numberOf } from './words.ts'
@@ -25,17 +25,11 @@ export function LastWords({ shop, ticket, layout }: PartProps) {
     const route = layout.route?.('desk', cell.service)
     if (words === null || !route || ticket.state === 'open' || ticket.state === 'undoing') return null
     const [from, at, to] = (shop.commit === 'saga' ? [0, 0.32, 0.8] : [0, 0.4, 1]).map(route) as [Point, Point, Point]
+    const color = paint(words[1])
     return (
       <g key={cell.service} className="tx-row" aria-hidden="true">
-        <path
-          className="tx-line-art"
-          d={`M${from.x},${from.y}V${to.y}m-6,-11l6,11 6,-11`}
-          stroke={paint(words[1])}
-          strokeWidth={3}
-        />
-        <g transform={`translate(${at.x} ${at.y})`}>
-          <Pill text={words[0]} color={paint(words[1])} />
-        </g>
+        <Stroke d={`M${from.x},${from.y}V${to.y}m-6,-11l6,11 6,-11`} color={color} width={3} />
+        <Pill {...at} text={words[0]} color={color} />
       </g>
     )
   })

@@ -5,11 +5,13 @@ import {
   Card,
   column,
   type Face,
+  inset,
   Label,
   type LabProps,
   type LookOf,
   Machine,
   memoByValue,
+  Plate,
   type Point,
   type Room,
   Scene,
@@ -22,7 +24,7 @@ import { nameOf } from '../../narration/shop/labels.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import { factsOf } from '../../view-model/message-facts.ts'
 import type { LogsView, LogView, ParticipantView, ShopView } from '../../view-model/shop/view-types.ts'
-import { Padlock, paint } from '../Label.tsx'
+import { Padlock, paint } from '../marks.tsx'
 import { statusOf } from './Counter.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 360 } : { width: 680, height: 330 })
@@ -86,12 +88,7 @@ function coordinatorPlaces(card: Box, narrow: boolean): Places {
 
 function participantPlaces(card: Box, narrow: boolean): Places {
   const pad = narrow ? 3 : 8
-  const log = {
-    x: card.x + pad,
-    y: card.y + card.height - LOG_HEIGHT - pad,
-    width: card.width - 2 * pad,
-    height: LOG_HEIGHT,
-  }
+  const log = { ...inset(card, pad), y: card.y + card.height - LOG_HEIGHT - pad, height: LOG_HEIGHT }
   const words = narrow
     ? { x: log.x, y: card.y + 70, width: log.width, height: 46 }
     : { x: card.x + 66, y: card.y + 16, width: card.width - 70, height: 52 }
@@ -103,6 +100,13 @@ function participantPlaces(card: Box, narrow: boolean): Places {
 export function LogsStage(props: LabProps<unknown> & { shop: ShopView; logs: LogsView }) {
   const { shop, logs, world } = props
   const { order, coordinator, participants } = logs
+  const processes = [
+    { id: 'desk', name: 'desk, the coordinator', memory: coordinatorWords(coordinator), log: coordinator },
+    ...participants.map((log) => {
+      const isLocked = log.work !== 'none' && log.work !== 'waits'
+      return { id: log.id, name: log.id, memory: participantWords(log), log, isLocked }
+    }),
+  ]
   const isCut = (from: ProcessId, to: ProcessId) => world.cuts.some((cut) => cut.from === from && cut.to === to)
   return (
     <Scene
@@ -116,31 +120,17 @@ export function LogsStage(props: LabProps<unknown> & { shop: ShopView; logs: Log
         SERVICES.map((id) => <Link key={id} {...{ id, laid }} isCut={isCut('desk', id) || isCut(id, 'desk')} />)
       }
     >
-      {({ places, narrow }) => (
-        <>
+      {({ places, narrow }) =>
+        processes.map((one) => (
           <Process
-            id="desk"
-            name="desk, the coordinator"
-            status={statusOf(shop, 'desk')}
-            memory={coordinatorWords(coordinator)}
-            log={coordinator}
-            places={places.get('desk') as Places}
+            key={one.id}
+            {...one}
+            status={statusOf(shop, one.id)}
+            places={places.get(one.id) as Places}
+            isCentred={narrow && one.id !== 'desk'}
           />
-          {participants.map((one) => (
-            <Process
-              key={one.id}
-              id={one.id}
-              name={one.id}
-              status={statusOf(shop, one.id)}
-              memory={participantWords(one)}
-              log={one}
-              places={places.get(one.id) as Places}
-              isCentred={narrow}
-              isLocked={one.work !== 'none' && one.work !== 'waits'}
-            />
-          ))}
-        </>
-      )}
+        ))
+      }
     </Scene>
   )
 }
@@ -180,31 +170,27 @@ interface ProcessProps {
   memory: string
   log: LogView
   places: Places
-  isCentred?: boolean
+  isCentred: boolean
   isLocked?: boolean
 }
 
 const Process = memoByValue(function Process(props: ProcessProps) {
-  const { id, name, status, log, places, isCentred = false, isLocked = false } = props
+  const { id, name, status, log, places, isCentred, isLocked } = props
   const { card } = places
   const memory = status === 'down' ? 'crashed' : props.memory
   const face: Face = memory === IN_DOUBT ? 'worried' : 'calm'
-  const placeIn = ({ x, y, width, height }: Box) =>
-    ({ x: isCentred ? x + width / 2 : x, y: y + height / 2, width, anchor: isCentred ? 'middle' : 'start' }) as const
+  const anchor = isCentred ? 'middle' : 'start'
+  const color = paint(status === 'down' ? 'bad' : 'ink')
   return (
     <>
       <Card {...card} rx={12} />
       <Server id={id} label={`${name}: ${memory}${isLocked ? ', locked' : ''}. Log on disk: ${log.record}`}>
-        <Machine size={ROBOT} color={paint(id === 'desk' ? 'teal' : 'blue')} text="" face={face} />
-        {isLocked && (
-          <g transform="translate(13 15) scale(0.4)">
-            <Padlock tone="ink" />
-          </g>
-        )}
+        <Machine size={ROBOT} color={paint(id === 'desk' ? 'teal' : 'blue')} face={face} />
+        {isLocked && <Padlock tone="ink" x={13} y={15} scale={0.4} />}
       </Server>
       <g aria-hidden="true">
-        <Label {...placeIn(places.name)} text={name} size={20} weight={700} />
-        <Label {...placeIn(places.memory)} text={memory} size={16} color={paint(status === 'down' ? 'bad' : 'ink')} />
+        <Label text={name} box={places.name} anchor={anchor} size={20} weight={700} />
+        <Label text={memory} box={places.memory} anchor={anchor} size={16} color={color} />
         <Log {...log} box={places.log} />
       </g>
     </>
@@ -216,26 +202,14 @@ const TONES = { commit: 'green', committed: 'green', prepared: 'blue', aborted: 
 function Log({ record, isSaving, box }: LogView & { box: Box }) {
   const { x, y, width, height } = box
   const slot = { x, y: y + 22, width, height: height - 22 }
-  const text = { x: x + width / 2, width: width - 4 }
-  const isEmpty = record === 'empty'
+  const look =
+    record === 'empty'
+      ? { fill: 'none', stroke: paint('dim'), dashed: true, weight: 400, color: paint('dim') }
+      : { fill: paint(TONES[record]), weight: 700, color: paint('on-strong') }
   return (
     <>
-      <Label {...text} text={isSaving ? 'saving…' : 'log on disk'} y={y + 9} size={14} color={paint('dim')} />
-      <rect
-        {...slot}
-        rx={6}
-        fill={isEmpty ? 'none' : paint(TONES[record])}
-        stroke={paint(isEmpty ? 'dim' : TONES[record])}
-        strokeDasharray={isEmpty ? '4 4' : undefined}
-      />
-      <Label
-        {...text}
-        text={record}
-        y={slot.y + slot.height / 2}
-        size={width < 100 ? 14 : 17}
-        weight={isEmpty ? 400 : 700}
-        color={paint(isEmpty ? 'dim' : 'on-strong')}
-      />
+      <Label text={isSaving ? 'saving…' : 'log on disk'} box={inset(box, 2)} y={y + 9} size={14} color={paint('dim')} />
+      <Plate box={slot} rx={6} strokeWidth={1} text={record} size={width < 100 ? 14 : 17} {...look} />
     </>
   )
 }

@@ -13,14 +13,11 @@ export function Rates(props: LabProps<unknown>) {
   const ordered = SECOND / payTime
   const made = (count * SECOND) / makeTime
   const lack = rounded(ordered - made)
+  const most = Math.max(ordered, made)
   const row = (team: string, time: number, rate: number): TableRow => ({
     cells: [
       { text: `${rounded(rate)} cups a second`, note: `${team} ÷ ${time / SECOND} s`, anchor: 'start' },
-      {
-        room: [14, 2],
-        grows: true,
-        draw: (box) => <Cups box={inset(box, 6, 10)} rate={rate} most={Math.max(ordered, made)} />,
-      },
+      { room: [14, 2], grows: true, draw: (box) => <Cups box={inset(box, 6, 10)} {...{ rate, most }} /> },
     ],
   })
   return (
@@ -46,9 +43,7 @@ function Cups({ box, rate, most }: { box: Box; rate: number; most: number }) {
     <>
       <rect {...box} width={rate * pitch} rx={10} fill="var(--tx-paint)" />
       {range(Math.floor(rounded(rate))).map((i) => (
-        <g key={i} transform={`translate(${box.x + (i + 0.5) * pitch} ${middleOf(box).y + 30 * zoom}) scale(${zoom})`}>
-          <Cup tone="orange" />
-        </g>
+        <Cup key={i} tone="orange" x={box.x + (i + 0.5) * pitch} y={middleOf(box).y + 30 * zoom} scale={zoom} />
       ))}
     </>
   )

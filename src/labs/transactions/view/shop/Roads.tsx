@@ -1,23 +1,16 @@
 import { m } from 'framer-motion'
 import type { Point } from '../../../../ui/index.ts'
 import type { TicketView } from '../../view-model/shop/view-types.ts'
-import { paint, Sign } from '../Label.tsx'
+import { paint, Sign } from '../marks.tsx'
 import { toneOf } from './art.tsx'
 import type { FloorLayout } from './floor-layout.ts'
 
 const xy = ({ x, y }: Point): string => `${x},${y}`
 
 function Road({ d, tone, layout }: { d: string; tone: string; layout: FloorLayout }) {
-  return (
-    <m.path
-      className="tx-line-art"
-      d={d}
-      style={{ stroke: `color-mix(in srgb, ${paint(tone)} 40%, var(--panel))` }}
-      strokeWidth={layout.size(24, 17)}
-      initial={{ pathLength: 0 }}
-      animate={{ pathLength: 1 }}
-    />
-  )
+  const stroke = `color-mix(in srgb, ${paint(tone)} 40%, var(--panel))`
+  const style = { fill: 'none', stroke, strokeWidth: layout.size(24, 17), strokeLinecap: 'round' } as const
+  return <m.path d={d} style={style} initial={{ pathLength: 0 }} animate={{ pathLength: 1 }} />
 }
 
 export const between = (layout: FloorLayout, from: number, to: number, row: number): string =>

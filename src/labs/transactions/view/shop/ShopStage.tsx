@@ -1,10 +1,20 @@
-import { memo, useCallback } from 'react'
-import { Awaited, type LabProps, type LookOf, onDemand, type Room, Scene, usePicture } from '../../../../ui/index.ts'
+import { memo } from 'react'
+import type { Flying } from '../../../../kit/index.ts'
+import {
+  Awaited,
+  type LabProps,
+  type Look,
+  onDemand,
+  type Room,
+  Scene,
+  useLayout,
+  usePicture,
+} from '../../../../ui/index.ts'
 import type { ShopConfig } from '../../protocol/shop/config.ts'
 import { SERVICE_OF, stepsOf } from '../../protocol/shop/steps.ts'
 import type { ShopView } from '../../view-model/shop/view-types.ts'
 import { Desk, Question } from './Desk.tsx'
-import { LostReply, type PartProps, Receipt, Station } from './Counter.tsx'
+import { LostReply, type PartProps, Receipt, Station, statusOf } from './Counter.tsx'
 import { Customer } from './Customer.tsx'
 import { Faults, gapsOf, wiredIn } from './Faults.tsx'
 import { floorLayout, type FloorLayout } from './floor-layout.ts'
@@ -37,21 +47,18 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
 function CafeStage(props: LabProps<unknown> & { shop: ShopView }) {
   const { shop, world, selected } = props
   const { payFirst } = world.config as ShopConfig
-  const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : [])).join()
+  const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : []))
   const isFree = props.guide !== 'beats'
   const ticket = focusOf(shop, selected)
-  const served = servedIn(shop, ticket?.customer)
-  const layOut = useLayOut(
-    payFirst,
-    customers,
-    served,
-    shop.commit === 'saga',
-    isFree ? wiredIn(world, ticket?.order === shop.repeatedRefund) : '',
-  )
+  const isSaga = shop.commit === 'saga'
+  // Of two customers, the one who has a drink while the stage follows the other.
+  const served = shop.customers.find(
+    ({ id, place, cups }) => customers.length === 2 && cups > 0 && place === 'away' && id !== ticket?.customer,
+  )?.id
+  const wired = isFree ? wiredIn(world, ticket?.order === shop.repeatedRefund) : []
+  const layOut = useLayout(cafeLayout, { payFirst, customers, served, isSaga, wired })
   const isLost =
-    isRefundUnheard(ticket) &&
-    shop.services.some(({ id, status }) => id === 'desk' && status === 'down') &&
-    !world.flights.some(({ to }) => to === 'desk')
+    isRefundUnheard(ticket) && statusOf(shop, 'desk') === 'down' && !world.flights.some(({ to }) => to === 'desk')
   const isQuiet =
     !(isFree && world.cuts.length > 0) &&
     !world.flights.some(({ from, to }) => (from === 'desk' || to === 'desk') && from[0] !== 'c' && to[0] !== 'c')
@@ -62,7 +69,7 @@ function CafeStage(props: LabProps<unknown> & { shop: ShopView }) {
       label="The coffee shop"
       className="tx-stage shop-stage"
       layout={layOut}
-      least={shop.commit === 'saga' ? least : leastWithoutTrack}
+      least={isSaga ? least : leastWithoutTrack}
       cuts={isFree ? 'own' : 'none'}
       message={lookOf}
       mostPills={8}
@@ -78,37 +85,21 @@ function CafeStage(props: LabProps<unknown> & { shop: ShopView }) {
   )
 }
 
-function useLayOut(payFirst: boolean, customers: string, served: string | undefined, isSaga: boolean, wired: string) {
-  return useCallback(
-    (room: Room) => {
-      const layout = floorLayout(
-        room,
-        // The stock starts the bar, so a saga that takes payment later has begun the drink by then.
-        isSaga && !payFirst ? ['stock', 'bar', 'till', 'shelf'] : stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
-        customers.split(','),
-        served,
-        isSaga,
-      )
-      return { ...layout, gaps: gapsOf(layout, wired) }
-    },
-    [payFirst, customers, served, isSaga, wired],
-  )
+type Contents = { payFirst: boolean; customers: string[]; served: string | undefined; isSaga: boolean; wired: string[] }
+
+function cafeLayout(room: Room, { payFirst, customers, served, isSaga, wired }: Contents): FloorLayout {
+  const usual = stepsOf({ payFirst }).map((step) => SERVICE_OF[step])
+  // The stock starts the bar, so a saga that takes payment later has begun the drink by then.
+  const services = isSaga && !payFirst ? (['stock', 'bar', 'till', 'shelf'] as const) : usual
+  const layout = floorLayout(room, services, customers, served, isSaga)
+  return { ...layout, gaps: gapsOf(layout, wired) }
 }
 
-/** Of two customers, the one who has a drink while the stage follows the other. */
-function servedIn({ customers }: ShopView, followed: string | undefined): string | undefined {
-  if (customers.filter(({ id, hasOrdered }) => hasOrdered || id === 'c1').length !== 2) return undefined
-  return customers.find(({ id, place, cups }) => cups > 0 && place === 'away' && id !== followed)?.id
-}
+type PictureProps = PartProps & Record<'isLost' | 'isQuiet' | 'isFree', boolean> & { state: string }
 
 /** Every frame brings a new view, so `state` says whether it has changed. */
 const Picture = memo(
-  function Picture({
-    isLost,
-    isQuiet,
-    isFree,
-    ...props
-  }: PartProps & Record<'isLost' | 'isQuiet' | 'isFree', boolean> & { state: string }) {
+  function Picture({ isLost, isQuiet, isFree, ...props }: PictureProps) {
     const { shop, layout } = props
     return (
       <>
@@ -131,28 +122,20 @@ const Picture = memo(
 )
 
 /** Commands, votes and decisions are solid; receipts and inquiries are hollow. Routine talk is hidden. */
-const lookOf: LookOf = ({ type, label, facts, from, to }, layout) => {
+function lookOf({ type, label, facts, from, to }: Flying, { narrow }: FloorLayout): Look | null {
   const { undo, key = '', answer = '', commits } = factsOf({ facts })
-  const { narrow } = layout as FloorLayout
   switch (type) {
     case 'Do':
     case 'Command':
-      return undo
-        ? {
-            text:
-              to === 'till' ? `refund ${narrow ? '' : 'order '}${numberOf(key)}` : COMMANDS[to]?.undo[Number(narrow)],
-            color: 'var(--violet)',
-          }
-        : { text: COMMANDS[to]?.do[Number(narrow)] }
+      if (!undo) return { text: COMMANDS[to]?.do[Number(narrow)] }
+      if (to === 'till') return { text: `refund ${narrow ? '' : 'order '}${numberOf(key)}`, color: 'var(--violet)' }
+      return { text: COMMANDS[to]?.undo[Number(narrow)], color: 'var(--violet)' }
     case 'Prepare':
       return { text: narrow ? 'prepare?' : 'can you commit?' }
     case 'Inquire':
       if (to !== 'desk') return { color: 'var(--warn)' }
-      return {
-        text: narrow ? (from === 'till' ? 'decision?' : '?') : 'commit or abort?',
-        color: 'var(--warn)',
-        hollow: true,
-      }
+      if (!narrow) return { text: 'commit or abort?', color: 'var(--warn)', hollow: true }
+      return { text: from === 'till' ? 'decision?' : '?', color: 'var(--warn)', hollow: true }
     case 'Done':
     case 'Event':
       if (answer === 'busy' || (type === 'Done' && answer === 'done')) return null

@@ -1,4 +1,4 @@
-import { castOf, type Flying, type ProcessId } from '../../../../kit/index.ts'
+import type { Flying, ProcessId } from '../../../../kit/index.ts'
 import {
   Card,
   Indoors,
@@ -9,17 +9,19 @@ import {
   pathOf,
   Person,
   type Point,
+  reversed,
   type Room,
   Scene,
   Server,
   type Spot,
   StatusBadge,
   straight,
+  Stroke,
 } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import { PRICE } from '../../protocol/shop/config.ts'
 import type { ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { paint } from '../Label.tsx'
+import { CHALK, paint } from '../marks.tsx'
 import { Coins, Till, WOOD } from './art.tsx'
 import { statusOf } from './Counter.tsx'
 import { describeInShop } from './describe.ts'
@@ -37,18 +39,12 @@ function layout(room: Room) {
   const spotAt = (x: number, y: number): Spot => ({ x, y, width: size, height: size })
   const desk = narrow ? spotAt(70, 56) : spotAt(138, level)
   const till = narrow ? spotAt(70, height - 72) : spotAt(width - 138, level)
-  const road = (side: number): [Point, Point] =>
+  const roadAt = (side: number) =>
     narrow
-      ? [
-          { x: 84, y: 134 },
-          { x: 84, y: till.y - 56 },
-        ]
-      : [
-          { x: desk.x + 120, y: desk.y - 12 + side * 30 },
-          { x: till.x - 140, y: till.y - 12 + side * 30 },
-        ]
-  const there = straight(...road(-1))
-  const back = straight(road(1)[1], road(1)[0])
+      ? straight({ x: 84, y: 134 }, { x: 84, y: till.y - 56 })
+      : straight({ x: desk.x + 120, y: level - 12 + side * 30 }, { x: till.x - 140, y: level - 12 + side * 30 })
+  const there = roadAt(-1)
+  const back = reversed(roadAt(1))
   const route = (from: ProcessId, to: ProcessId) =>
     from === 'desk' && to === 'till' ? there : from === 'till' && to === 'desk' ? back : null
   const card = narrow ? { width: width - 150, height: 70 } : { width: 216, height: 74 }
@@ -57,10 +53,7 @@ function layout(room: Room) {
   const guest = narrow
     ? { x: width - 56, y: height / 2 + 24, size: 104 }
     : { x: width / 2 - 50, y: height - 14, size: Math.min(190, height - level - 96) }
-  const spots = new Map([
-    ['desk', desk],
-    ['till', till],
-  ])
+  const spots = new Map(Object.entries({ desk, till }))
   return { ...room, size, spots, route, there, back, guest, log: cardBy(desk), notes: cardBy(till) }
 }
 type TillLayout = ReturnType<typeof layout>
@@ -76,7 +69,7 @@ export function TillStage(props: LabProps<unknown> & { shop: ShopView }) {
       className="tx-stage till-stage"
       {...{ layout, least }}
       cuts="none"
-      message={(flight, laid) => lookOf(flight, shop, (laid as TillLayout).narrow)}
+      message={(flight, laid) => lookOf(flight, shop, laid.narrow)}
       under={(laid) => <Road {...laid} />}
     >
       {(laid) => (
@@ -105,16 +98,7 @@ function Road({ width, height, narrow, there, back, log, notes }: TillLayout) {
   return (
     <>
       <Indoors wall="wall" {...{ width, height }} floor={height - 34} panels={0} />
-      {(narrow ? [there] : [there, back]).map((route) => (
-        <path
-          key={route(0).x}
-          className="tx-line-art"
-          d={pathOf(route)}
-          stroke={paint('dim')}
-          strokeWidth={3}
-          strokeDasharray="0 10"
-        />
-      ))}
+      <Stroke d={pathOf(there) + (narrow ? '' : pathOf(back))} width={3} dash="0 10" />
       {!narrow && (
         <>
           <Label text="Commands →" x={x} y={y - 34} size={18} color={paint('dim')} />
@@ -131,38 +115,22 @@ function Road({ width, height, narrow, there, back, log, notes }: TillLayout) {
   )
 }
 
-function Service({
-  id,
-  name,
-  shop,
-  layout: { size, narrow },
-}: {
-  id: 'desk' | 'till'
-  name: string
-  shop: ShopView
-  layout: TillLayout
-}) {
+type ServiceProps = Omit<OrderProps, 'ticket'> & { id: 'desk' | 'till'; name: string }
+
+function Service({ id, name, shop, layout: { size, narrow } }: ServiceProps) {
   const status = statusOf(shop, id)
   return (
     <Server id={id} label={describeInShop(shop, id)}>
       {id === 'desk' ? (
-        <g transform={`translate(0 ${size * 0.1})`}>
-          <Machine size={size * 0.8} color={paint('teal')} text="" face="calm" />
-        </g>
+        <Machine y={size * 0.1} size={size * 0.8} color={paint('teal')} />
       ) : (
         <g transform={`translate(0 ${size / 2}) scale(${size / 146})`} opacity={status === 'down' ? 0.35 : 1}>
           <Till hasDisplay />
-          <g transform="translate(-84 0)">{shop.books.drawer > 0 && <Coins />}</g>
+          {shop.books.drawer > 0 && <Coins x={-84} />}
         </g>
       )}
       {id === 'till' && <StatusBadge x={size / 2} y={-size / 3} />}
-      <Label
-        text={name}
-        y={size / 2 + (narrow ? 16 : 26)}
-        size={20}
-        weight={700}
-        color={paint(narrow ? 'ink' : 'tx-chalk')}
-      />
+      <Label text={name} y={size / 2 + (narrow ? 16 : 26)} size={20} weight={700} color={narrow ? undefined : CHALK} />
     </Server>
   )
 }
@@ -178,19 +146,11 @@ function Records({ shop, ticket: { order, state }, layout: { log, notes } }: Ord
   const isOff = state === 'failed' || state === 'undoing'
   const isPaid = shop.books.drawer > 0
   const note = isPaid ? `${name}: paid` : shop.cancelled.includes(order) ? `${name}: cancelled` : null
+  const logged = state === 'undoing' ? 'refund pending' : `${name}: ${isOff ? 'cancelled' : 'open'}`
+  const disk = note && !isPaid ? 'Tombstone on disk' : 'Till’s disk'
   const cards = [
-    {
-      box: log,
-      title: 'Desk’s disk',
-      text: state === 'undoing' ? 'refund pending' : `${name}: ${isOff ? 'cancelled' : 'open'}`,
-      tone: isOff ? 'violet' : 'ink',
-    },
-    {
-      box: notes,
-      title: note && !isPaid ? 'Tombstone on disk' : 'Till’s disk',
-      text: note ?? 'no note',
-      tone: isPaid ? 'bad' : note ? 'violet' : 'dim',
-    },
+    { box: log, title: 'Desk’s disk', text: logged, tone: isOff ? 'violet' : 'ink' },
+    { box: notes, title: disk, text: note ?? 'no note', tone: isPaid ? 'bad' : note ? 'violet' : 'dim' },
   ]
   return cards.map(({ box, title, text, tone }) => {
     const place = { x: box.x + box.width / 2, width: box.width - 12 }
@@ -213,7 +173,7 @@ function Guest({ shop, ticket: { customer: id, state }, layout: { guest, narrow 
   const loss = { text: `paid ${PRICE}, no latte`, size: narrow ? 14 : 22, weight: 700, color: paint('bad') }
   return (
     <>
-      <Person who={id} {...guest} hue={castOf(id).hue} mood={isWronged ? 'worried' : 'calm'} />
+      <Person who={id} {...guest} mood={isWronged ? 'worried' : 'calm'} />
       <Label {...place} text={`${nameOf(id)}: ${coins} coins`} y={top} size={narrow ? 15 : 22} weight={700} />
       {isWronged && <Label {...place} {...loss} y={top + (narrow ? 20 : 30)} />}
     </>

@@ -1,11 +1,11 @@
 import { scaleLinear } from 'd3'
 import { m } from 'framer-motion'
-import { Appear, textWidth } from '../../../../ui/index.ts'
+import { Appear, Label, Plate, Stroke, textWidth } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import { MEASURED } from '../../protocol/shop/bar.ts'
 import { isToldToAbort } from '../../view-model/shop/focus.ts'
 import type { CellView, TicketView } from '../../view-model/shop/view-types.ts'
-import { Label, paint, Sign, type SignName } from '../Label.tsx'
+import { paint, Sign, type SignName } from '../marks.tsx'
 import { toneOf } from './art.tsx'
 import type { PartProps } from './Counter.tsx'
 import type { FloorLayout } from './floor-layout.ts'
@@ -22,13 +22,10 @@ export function Track({ shop, ticket: full, layout }: PartProps) {
   const isSaga = shop.commit === 'saga'
   const cells = ticket?.cells ?? layout.services.map((service): CellView => ({ service, ...NO_ORDER }))
   const rate = isSaga && ticket?.why == null ? shop.throughput : null
-  const label = ticket === undefined ? 'No order yet' : ticketText(ticket, isSaga)
+  const order = ticket === undefined ? 'No order yet' : ticketText(ticket, isSaga)
+  const label = rate === null ? order : `${order}. ${rate.toFixed(1)} drinks a second`
   return (
-    <g
-      role="img"
-      aria-label={rate === null ? label : `${label}. ${rate.toFixed(1)} drinks a second`}
-      data-state={ticket?.state}
-    >
+    <g role="img" aria-label={label} data-state={ticket?.state}>
       {!isSaga && <Blackboard layout={layout} {...chalkOf(ticket, cells, isBlocked)} />}
       {isSaga || layout.narrow ? (
         <Stamps {...{ ticket, layout, cells, isSaga, rate }} isBlocked={isBlocked} />
@@ -88,34 +85,24 @@ function Stamps({ ticket, layout, cells, isSaga, isBlocked, rate }: StampsProps)
       {rate === null && hasSecond && (
         <Heading layout={layout} row={1} name={isSaga ? 'Compensations' : '2: decide'} note="in reverse order" />
       )}
-      {isSaga && !isBack && (
-        <path
-          className="tx-line-art"
-          d={between(layout, 0, 3, 0)}
-          stroke={paint('field')}
-          strokeWidth={3}
-          strokeDasharray="0 9"
-        />
-      )}
+      {isSaga && !isBack && <Stroke d={between(layout, 0, 3, 0)} color={paint('field')} width={3} dash="0 9" />}
       {isSaga && ticket !== undefined && <SagaRoad key={ticket.order} ticket={ticket} layout={layout} />}
-      {cells.map((cell, i) => (
-        <g key={cell.service}>
-          <Stamp
-            {...{ layout, i }}
-            row={0}
-            {...FIRST[cell.first === 'open' && isLoss(cell) ? 'done' : cell.first](tone)}
-            label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)}
-          />
-          {(!isSaga || cell.second !== 'none' || (hasSecond && rate === null && cell.first === 'done')) && (
+      {cells.map((cell, i) => {
+        const first = FIRST[cell.first === 'open' && isLoss(cell) ? 'done' : cell.first](tone)
+        const isShown = !isSaga || cell.second !== 'none' || (hasSecond && rate === null && cell.first === 'done')
+        const second = isBlocked && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)
+        return (
+          <g key={cell.service}>
             <Stamp
               {...{ layout, i }}
-              row={1}
-              {...secondLook(cell, tone, isSaga)}
-              label={isBlocked && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)}
+              row={0}
+              {...first}
+              label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)}
             />
-          )}
-        </g>
-      ))}
+            {isShown && <Stamp {...{ layout, i }} row={1} {...secondLook(cell, tone, isSaga)} label={second} />}
+          </g>
+        )
+      })}
     </>
   )
 }
@@ -160,61 +147,28 @@ function Long({ layout: { size, pitch }, tone, sign, isSolid = false, label }: S
   const height = size(46, 28)
   const font = size(18, 14)
   const text = label.replace('|', ' ')
-  const ink = sign === undefined ? 'dim' : tone
+  const fill = paint(isSolid ? `${tone === 'notice' ? 'grey' : tone}-soft` : 'panel')
+  const words = sign ? { x: font * 0.7, weight: 660, color: paint(tone) } : { weight: 500, color: paint('dim') }
+  const signX = -textWidth(text, font, 700) / 2 - font * 0.2
   return (
     <>
-      <rect
-        {...{ x: -width / 2, y: -height / 2, width, height, rx: height / 2 }}
-        fill={paint(isSolid ? `${tone === 'notice' ? 'grey' : tone}-soft` : 'panel')}
-        stroke={paint(tone)}
-        strokeWidth={2}
-        strokeDasharray={isSolid ? undefined : '7 6'}
-      />
-      {sign !== undefined && (
-        <Sign
-          name={sign}
-          tone={ink}
-          x={-textWidth(text, font, 700) / 2 - font * 0.2}
-          scale={font / (sign === 'hourglass' ? 30 : 20)}
-        />
-      )}
-      <Label
-        x={sign === undefined ? 0 : font * 0.7}
-        y={font * 0.35}
-        size={font}
-        tone={ink}
-        weight={sign === undefined ? 500 : 660}
-      >
-        {text}
-      </Label>
+      <Plate {...{ width, height, fill }} rx={height / 2} stroke={paint(tone)} dashed={!isSolid} />
+      {sign && <Sign name={sign} tone={tone} x={signX} scale={font / (sign === 'hourglass' ? 30 : 20)} />}
+      <Label text={text} size={font} {...words} />
     </>
   )
 }
 
 /** A phone has the label beside a round stamp. */
 function Round({ row, tone, sign, isSolid = false, label }: StampProps) {
-  const lines = label.split('|')
-  const ink = tone === 'bad' ? 'bad' : sign === undefined ? 'dim' : 'ink'
+  const side = row === 0 ? ({ x: 24, anchor: 'start' } as const) : ({ x: -24, anchor: 'end' } as const)
+  const look = sign ? { weight: 640 } : { color: paint('dim') }
   return (
     <>
       <circle r={17} fill={paint('panel')} stroke={paint(tone)} strokeWidth={2} strokeDasharray="3 2" pathLength={70} />
       <m.circle initial={false} animate={{ scale: isSolid ? 1 : 0 }} r={18.5} fill={paint(tone)} />
-      {sign !== undefined && (
-        <Sign name={sign} tone={isSolid ? 'on-strong' : tone} scale={sign === 'hourglass' ? 0.65 : 0.95} />
-      )}
-      {lines.map((line, n) => (
-        <Label
-          key={line}
-          x={row === 0 ? 24 : -24}
-          y={14 - 8.5 * lines.length + n * 17}
-          size={14}
-          tone={ink}
-          weight={sign === undefined ? 450 : 640}
-          anchor={row === 0 ? 'start' : 'end'}
-        >
-          {line}
-        </Label>
-      ))}
+      {sign && <Sign name={sign} tone={isSolid ? 'on-strong' : tone} scale={sign === 'hourglass' ? 0.65 : 0.95} />}
+      <Label text={label.replace('|', '\n')} lines={2} size={14} {...side} {...look} />
     </>
   )
 }
@@ -223,27 +177,13 @@ function Round({ row, tone, sign, isSolid = false, label }: StampProps) {
 function Heading({ layout, row, name, note }: { layout: FloorLayout; row: number; name: string; note: string }) {
   const { narrow, size, pitch, small } = layout
   const { x, y } = layout.cell(0, row)
+  const side = row === 0 ? ({ x: x - 12, anchor: 'start' } as const) : ({ x: x + 18, anchor: 'end' } as const)
   if (narrow)
-    return (
-      <Label
-        x={x + (row === 0 ? -12 : 18)}
-        y={Math.min(y - 32, 128)}
-        size={14}
-        tone="dim"
-        weight={620}
-        anchor={row === 0 ? 'start' : 'end'}
-      >
-        {name}
-      </Label>
-    )
+    return <Label text={name} {...side} y={Math.min(y - 37, 123)} size={14} weight={620} color={paint('dim')} />
   return (
     <g transform={`translate(${x - pitch / 2 - 2} ${y})`}>
-      <Label y={-2} size={size(21, 17)} weight={700} anchor="end">
-        {name}
-      </Label>
-      <Label y={size(19, 13)} size={size(16, small)} anchor="end">
-        {note}
-      </Label>
+      <Label text={name} y={-size(9, 8)} size={size(21, 17)} weight={700} anchor="end" />
+      <Label text={note} y={size(13, 8)} size={size(16, small)} anchor="end" />
     </g>
   )
 }
@@ -254,28 +194,16 @@ function Throughput({ rate, layout }: { rate: number; layout: FloorLayout }) {
   const b = layout.cell(narrow ? 3 : 2.6, 1)
   const at = scaleLinear([0, Math.max(8, rate)], narrow ? [b.y, a.y + 50] : [a.x, b.x])
   const end = narrow ? { x: a.x - 14, y: at(rate) } : { x: at(rate), y: a.y }
+  const bar = { stroke: paint('teal'), strokeWidth: size(36, 24), strokeLinecap: 'round' } as const
+  const text = narrow ? rate.toFixed(1) : `${rate.toFixed(1)} drinks a second`
   const start = narrow ? { x: end.x, y: b.y } : a
   return (
     <>
       <Heading layout={layout} row={1} name="Throughput" note={`over the last ${MEASURED} drinks`} />
-      <m.line
-        className="tx-line-art"
-        x1={start.x}
-        y1={start.y}
-        initial={false}
-        animate={{ x2: end.x, y2: end.y }}
-        stroke={paint('teal')}
-        strokeWidth={size(36, 24)}
-      />
-      <Appear x={end.x + (narrow ? 0 : size(34, 24))} y={end.y + (narrow ? -40 : size(9, 7))}>
-        <Label y={0} size={size(26, 20)} weight={700} anchor={narrow ? 'middle' : 'start'}>
-          {narrow ? rate.toFixed(1) : `${rate.toFixed(1)} drinks a second`}
-        </Label>
-        {narrow && (
-          <Label y={18} size={small} tone="dim">
-            drinks/s
-          </Label>
-        )}
+      <m.line x1={start.x} y1={start.y} initial={false} animate={{ x2: end.x, y2: end.y }} {...bar} />
+      <Appear x={end.x + (narrow ? 0 : size(34, 24))} y={end.y - (narrow ? 47 : 0)}>
+        <Label text={text} size={size(26, 20)} weight={700} anchor={narrow ? 'middle' : 'start'} />
+        {narrow && <Label text="drinks/s" y={20} size={small} color={paint('dim')} />}
       </Appear>
     </>
   )

@@ -1,5 +1,6 @@
+import { Label, Plate } from '../../../../ui/index.ts'
 import type { CellView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { Label, Padlock, paint, Sign, type SignName } from '../Label.tsx'
+import { CHALK, Padlock, paint, Sign, type SignName } from '../marks.tsx'
 import { Bean, Coins, Cup, toneOf, WOOD } from './art.tsx'
 import type { FloorLayout } from './floor-layout.ts'
 import { isTorn } from '../../view-model/shop/focus.ts'
@@ -54,60 +55,33 @@ export function Slip({ cell, i, shop, ticket, layout }: SlipProps) {
   const right = width / 2 - height * 0.38
   const isDropped = sign === 'undo' || sign === 'cross'
   const isEmpty = tone === undefined
-  const ink = isDashed ? 'tx-chalk' : 'ink'
+  const fill = paint(isEmpty || isDashed ? 'tx-paint-shade' : (PAPERS[tone] ?? 'panel'))
+  const goods = { x: height * 0.43 - width / 2, y: height * 0.26, scale: height / 96 }
+  const words = { x: left, anchor: 'start', color: isDashed && CHALK } as const
   return (
     <g transform={`translate(${x} ${y})`}>
-      <rect
-        {...{ x: -width / 2, y: -height / 2, width, height, rx: size(10, 6) }}
-        fill={paint(isEmpty || isDashed ? 'tx-paint-shade' : (PAPERS[tone] ?? 'panel'))}
-        stroke={isDashed && paint('tx-chalk')}
-        strokeWidth={2}
-        strokeDasharray="7 6"
-      />
+      <Plate {...{ width, height, fill }} rx={size(10, 6)} stroke={isDashed && CHALK} dashed />
       {isEmpty ? (
-        <Label x={lockedFor ? -height * 0.3 : 0} y={font * 0.35} size={size(17, 14)} weight={600} tone="tx-chalk">
-          {text}
-        </Label>
+        <Label text={text} x={lockedFor ? -height * 0.3 : 0} size={size(17, 14)} weight={600} color={CHALK} />
       ) : (
         <>
-          {Goods && (
-            <g
-              transform={`translate(${height * 0.43 - width / 2} ${height * 0.26}) scale(${height / 96})`}
-              opacity={isDropped ? 0.3 : 1}
-            >
-              <Goods tone={toneOf(ticket?.customer ?? '')} />
-            </g>
-          )}
-          <Label x={left} y={-font * 0.15} size={font} weight={700} anchor="start" tone={tone}>
-            {text}
-          </Label>
+          <g opacity={isDropped ? 0.3 : 1}>{Goods && <Goods {...goods} tone={toneOf(ticket?.customer ?? '')} />}</g>
+          <Label {...words} text={text} y={-font / 2} size={font} weight={700} color={paint(tone)} />
           <g textDecoration={isDropped ? 'line-through' : undefined}>
-            <Label x={left} y={font * 0.95} size={size(16, 14)} anchor="start" tone={ink}>
-              {CHANGES[cell.service]}
-            </Label>
+            <Label {...words} text={CHANGES[cell.service]} y={font * 0.95 - 5} size={size(16, 14)} />
           </g>
         </>
       )}
-      {sign && tone && !lockedFor && <Sign name={sign} {...{ tone }} x={right} scale={font / 17} />}
-      {lockedFor && (
-        <g transform={`translate(${right - 3} ${height * 0.1}) scale(${height / 92})`}>
-          <Padlock tone={toneOf(lockedFor)} />
-        </g>
-      )}
+      {sign && tone && !lockedFor && <Sign name={sign} tone={tone} x={right} scale={font / 17} />}
+      {lockedFor && <Padlock tone={toneOf(lockedFor)} x={right - 3} y={height * 0.1} scale={height / 92} />}
     </g>
   )
 }
 
+type BlackboardProps = { layout: FloorLayout; lines: readonly (readonly [string, string])[]; current: number }
+
 /** A blackboard in the corner. The line `current` is bright. */
-export function Blackboard({
-  layout,
-  lines,
-  current,
-}: {
-  layout: FloorLayout
-  lines: readonly (readonly [string, string])[]
-  current: number
-}) {
+export function Blackboard({ layout, lines, current }: BlackboardProps) {
   const { corner, size, small } = layout
   if (corner === null) return null
   const width = size(156, 136)
@@ -120,12 +94,8 @@ export function Blackboard({
       <rect {...box} fill="#33413f" stroke={WOOD} strokeWidth={7} />
       {lines.map(([title, text], i) => (
         <g key={title} transform={`translate(0 ${10 + (i + 0.44) * pitch})`} opacity={i === current ? 1 : 0.62}>
-          <Label y={0} size={size(22, 17)} weight={700} tone={i === current ? 'tx-lit' : 'tx-chalk'}>
-            {title}
-          </Label>
-          <Label y={pitch * 0.35} size={size(17, small)} tone="tx-chalk">
-            {text}
-          </Label>
+          <Label text={title} y={-7} size={size(22, 17)} weight={700} color={i === current ? paint('tx-lit') : CHALK} />
+          <Label text={text} y={pitch * 0.35 - 5} size={size(17, small)} color={CHALK} />
         </g>
       ))}
     </g>

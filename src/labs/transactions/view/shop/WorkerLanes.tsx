@@ -2,7 +2,7 @@ import { ms, plural, SECOND } from '../../../../kit/index.ts'
 import { type LabProps, type TimeLane, type TimeSpan, TimeStage } from '../../../../ui/index.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import type { Rush, ShopView } from '../../view-model/shop/view-types.ts'
-import { paint } from '../Label.tsx'
+import { paint } from '../marks.tsx'
 import { Brewer, Till, toneOf } from './art.tsx'
 
 /** A cup, as a mark. */
@@ -44,15 +44,8 @@ export function WorkerLanes(props: LabProps<unknown> & { shop: ShopView }) {
     const begun = isLive ? begunIn(rush, machines, props.cursor.now()) : []
     return lanesOf(rush, summaryOf(rush, rushes[i - 1]), begun, isLive ? queue : [], span)
   })
-  return (
-    <TimeStage
-      of={props}
-      label="The work of the cashier and the baristas"
-      className="tx-stage"
-      domain={[0, span]}
-      lanes={lanes}
-    />
-  )
+  const label = 'The work of the cashier and the baristas'
+  return <TimeStage of={props} {...{ label, lanes }} className="tx-stage" domain={[0, span]} />
 }
 
 /** `waiting` has the orders whose cups are queued now. */
@@ -102,12 +95,6 @@ function waitOf({ jobs }: Rush, start: number): TimeSpan | null {
   if (paid === undefined || made === undefined || made.from - paid.to < ms(50)) return null
   const time = `${secondsOf(made.from - paid.to)} s`
   const text = [`${nameOf(paid.order)}’s cup waits ${time}`, `waits ${time}`, time]
-  return {
-    from: paid.to - start,
-    to: made.from - start,
-    look: 'dashed',
-    color: paint(toneOf(paid.order)),
-    text,
-    spills: true,
-  }
+  const color = paint(toneOf(paid.order))
+  return { from: paid.to - start, to: made.from - start, look: 'dashed', color, text, spills: true }
 }

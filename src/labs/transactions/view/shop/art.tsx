@@ -1,7 +1,8 @@
 import { castOf } from '../../../../kit/index.ts'
-import { paint } from '../Label.tsx'
+import { Stroke } from '../../../../ui/index.ts'
+import { type MarkAt, paint } from '../marks.tsx'
 
-/* The shop's drawings. Each stands on the origin, and has the same colours in both themes. */
+/* The shop's drawings. Each stands on its point or the origin, and has the same colours in both themes. */
 
 /** The theme's colours, by hue. */
 const TONES = ['grey', 'blue', 'orange', 'green', 'pink', 'gold', 'teal', 'violet']
@@ -15,29 +16,35 @@ const CREAM = '#fffaf0'
 const COFFEE = '#6b4428'
 export const WOOD = '#b9834f'
 
-export function Coins() {
+type Place = Omit<MarkAt, 'tone'>
+
+const placed = ({ x = 0, y = 0, scale = 1 }: Place): string => `translate(${x} ${y}) scale(${scale})`
+
+export function Coins(place: Place) {
   return [0, 1, 2, 3].map((i) => (
-    <g key={i} transform={`translate(${(i % 2) * 3} ${-9 - i * 9})`}>
+    <g key={i} transform={`${placed(place)} translate(${(i % 2) * 3} ${-9 - i * 9})`}>
       <path d="M-19,-3v5a19,7 0 0 0 38,0v-5z" fill="#cf9416" />
       <ellipse cy={-3} rx={19} ry={7} fill="#f6c944" />
     </g>
   ))
 }
 
-export const Bean = () => (
-  <g transform="translate(0 -16) rotate(70)">
+export const Bean = (place: Place) => (
+  <g transform={`${placed(place)} translate(0 -16) rotate(70)`}>
     <ellipse rx={15} ry={21} fill={COFFEE} />
-    <path className="tx-line-art" d="M1,-18c-9,12 7,24 -2,36" stroke={CREAM} strokeWidth={2.5} />
+    <Stroke d="M1,-18c-9,12 7,24 -2,36" color={CREAM} width={2.5} />
   </g>
 )
 
-export const Cup = ({ tone }: { tone: string }) => (
-  <>
+export const Cup = ({ tone, ...place }: MarkAt) => (
+  <g transform={placed(place)}>
     <path d="M-15,-1l-5,-46h40l-5,46z" fill={CREAM} stroke="#b9a98c" strokeWidth={2} strokeLinejoin="round" />
     <path d="M-23,-47v-7h4l2,-6h34l2,6h4v7z" fill={DARK} />
     <path d="M-18.5,-33h37l-1.9,17h-33.2z" fill={paint(tone)} />
-  </>
+  </g>
 )
+
+const KEYS = [-81, -62].flatMap((y) => [-41, -19, 3, 25].map((x) => ({ x, y })))
 
 /** A saga's till has its receipt in place of the display. */
 export function Till({ hasDisplay }: { hasDisplay: boolean }) {
@@ -49,17 +56,16 @@ export function Till({ hasDisplay }: { hasDisplay: boolean }) {
           <path d="M-36,-118h16m-16,8h16" stroke={STEEL} strokeWidth={2} />
           <path d="M26,-90v-24" stroke={DARK} strokeWidth={7} />
           <rect x={-2} y={-144} width={58} height={32} rx={7} fill={DARK} />
-          <path className="tx-line-art" d="M20,-128h2m9,0h14" stroke="#9fe6cd" strokeWidth={4} />
+          <Stroke d="M20,-128h2m9,0h14" color="#9fe6cd" width={4} />
         </>
       )}
       <path d="M-64,-32l11,-56q2,-8 10,-8h86q8,0 10,8l11,56z" fill="#5fa8a8" />
       <rect x={-74} y={-34} width={148} height={34} rx={7} fill="#3f8488" />
       <rect x={-16} y={-20} width={32} height={6} rx={3} fill={CREAM} />
-      {[0, 1, 2, 3, 4, 5, 6, 7].map((i) => (
+      {KEYS.map((corner, i) => (
         <rect
-          key={i}
-          x={-41 + (i % 4) * 22}
-          y={-81 + (i >> 2) * 19}
+          key={`${corner.x} ${corner.y}`}
+          {...corner}
           width={16}
           height={12}
           rx={4}
@@ -99,11 +105,10 @@ export const Spill = () => (
     <ellipse cx={52} cy={-26} rx={17} ry={28} fill="#c49655" />
     <ellipse cx={55} cy={-25} rx={10} ry={20} fill={COFFEE} />
     <ellipse cx={-30} cy={-38} rx={22} ry={16} fill={CREAM} transform="rotate(-16 -30 -38)" />
-    {['70 0', '94 0', '80 -13', '-31 -30'].map((place) => (
-      <g key={place} transform={`translate(${place}) scale(0.55)`}>
-        <Bean />
-      </g>
-    ))}
+    <Bean x={70} scale={0.55} />
+    <Bean x={94} scale={0.55} />
+    <Bean x={80} y={-13} scale={0.55} />
+    <Bean x={-31} y={-30} scale={0.55} />
   </>
 )
 
@@ -114,22 +119,13 @@ export function Brewer({ isBroken, makes }: { isBroken: boolean; makes: string |
       <rect x={-38} y={-92} width={76} height={82} fill="#6f7a91" />
       <rect x={-48} y={-138} width={96} height={50} rx={10} fill={STEEL} />
       <rect x={-48} y={-14} width={96} height={14} rx={5} fill={DARK} />
-      {makes !== null && (
-        <path
-          className="tx-line-art"
-          d="M-6,-46q-5,-5 0,-9t0,-9M6,-46q-5,-5 0,-9t0,-9"
-          stroke={CREAM}
-          strokeWidth={3}
-        />
-      )}
+      {makes !== null && <Stroke d="M-6,-46q-5,-5 0,-9t0,-9M6,-46q-5,-5 0,-9t0,-9" color={CREAM} width={3} />}
       <path d="M-16,-88v10q0,9 9,9h14q9,0 9,-9v-10z" fill={DARK} />
       <circle cx={-22} cy={-113} r={13} fill={CREAM} />
-      <g className="tx-line-art" stroke={DARK} strokeWidth={3}>
-        <path d="M-17,-78h-27" strokeWidth={7} />
-        <path d="M-22,-113l5,-6" />
-        <path d="M14,-36q11,0 9,7t-11,5" stroke={CREAM} />
-        <path d="M10,-113h0m18,0h0" strokeWidth={10} />
-      </g>
+      <Stroke d="M-17,-78h-27" color={DARK} width={7} />
+      <Stroke d="M-22,-113l5,-6" color={DARK} width={3} />
+      <Stroke d="M14,-36q11,0 9,7t-11,5" color={CREAM} width={3} />
+      <Stroke d="M10,-113h0m18,0h0" color={DARK} width={10} />
       <path d="M-14,-40h28v10q0,15 -14,15t-14,-15z" fill={CREAM} />
       {makes !== null && <path d="M-14,-36h28v7h-28z" fill={paint(makes)} />}
       {isBroken && (
@@ -163,25 +159,27 @@ export function Shelf() {
 }
 
 /** A small database, centred on the origin. */
-export const Cylinder = () => (
-  <>
+export const Cylinder = (place: Place) => (
+  <g transform={placed(place)}>
     <path d="M-9,-7v14a9,3.8 0 0 0 18,0v-14z" fill="#8fc4c4" />
     <path d="M-9,0a9,3.8 0 0 0 18,0" fill="none" stroke={paint('tx-paint')} strokeWidth={1.5} />
     <ellipse cy={-7} rx={9} ry={3.8} fill={CREAM} />
-  </>
+  </g>
 )
 
-export const Plant = () => (
-  <>
+const LEAF = 'M0,0c-17,-30 -14,-66 0,-92c14,26 17,62 0,92z'
+
+export const Plant = (place: Place) => (
+  <g transform={placed(place)}>
     {[-42, -20, 0, 22, 44].map((turn, i) => (
       <path
         key={turn}
-        d="M0,0c-17,-30 -14,-66 0,-92c14,26 17,62 0,92z"
+        d={LEAF}
         transform={`translate(0 -48) rotate(${turn})`}
         fill={i % 2 === 0 ? '#5f9f78' : '#7bb791'}
       />
     ))}
     <path d="M-30,-56h60l-8,56h-44z" fill="#c9835f" />
     <rect x={-34} y={-62} width={68} height={13} rx={4} fill="#b8714e" />
-  </>
+  </g>
 )

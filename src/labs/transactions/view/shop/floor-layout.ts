@@ -1,15 +1,21 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { bent, type Layout, type Point, type Room, type Route, type Spot, straight } from '../../../../ui/index.ts'
+import {
+  bent,
+  type Layout,
+  type Point,
+  reversed,
+  type Room,
+  type Route,
+  type Spot,
+  straight,
+} from '../../../../ui/index.ts'
 import { isBarista, type Service } from '../../protocol/shop/config.ts'
 
 /** The height of a service's drawing and of a customer, at scale 1. */
 const ART = 146
 const PERSON = 138
 
-interface Floor {
-  narrow: boolean
-  width: number
-  height: number
+interface Floor extends Room {
   /** The middle of the free room behind the counter's end, if there is any. */
   corner: number | null
   /** A size at 1400 × 630, scaled to this room but not below `least`. */
@@ -38,7 +44,8 @@ export interface FloorLayout extends Floor, Layout {
 }
 
 /** A saga's track lies on the floor. Two-phase commit has a higher counter instead, with a sign for each service. */
-function wideFloor({ width, height }: Room, isSaga: boolean): Floor {
+function wideFloor(room: Room, isSaga: boolean): Floor {
+  const { width, height } = room
   const zoom = Math.min(1.25, width / 1380, height / 630)
   const size = (full: number, least: number): number => Math.max(least, Math.round(full * zoom))
   const span = Math.min(width, 1800)
@@ -56,9 +63,7 @@ function wideFloor({ width, height }: Room, isSaga: boolean): Floor {
   const art = Math.min(zoom * 1.1, pitch / 256, (counter - deskTop - deskHeight - size(isSaga ? 114 : 118, 48)) / ART)
   const foot = (i: number): Point => ({ x: left + pitch * (i + 0.5), y: counter })
   return {
-    narrow: false,
-    width,
-    height,
+    ...room,
     corner: after > 175 ? left + 4 * pitch + after / 2 : null,
     size,
     small: 14,
@@ -68,12 +73,7 @@ function wideFloor({ width, height }: Room, isSaga: boolean): Floor {
     front,
     names,
     isSaga,
-    desk: {
-      x: left + 2 * pitch,
-      y: deskTop + deskHeight / 2,
-      width: 3 * pitch + size(130, 70),
-      height: deskHeight,
-    },
+    desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: 3 * pitch + size(130, 70), height: deskHeight },
     cell: (i, row) => ({
       x: foot(i).x,
       y: isSaga ? counter + front + size(50, 25) + row * rowHeight : counter + (names + front) / 2 - size(4, 1),
@@ -87,15 +87,14 @@ function wideFloor({ width, height }: Room, isSaga: boolean): Floor {
   }
 }
 
-function narrowFloor({ width, height }: Room, isSaga: boolean): Floor {
+function narrowFloor(room: Room, isSaga: boolean): Floor {
+  const { width, height } = room
   const top = 126
   const pitch = (height - top - 8) / 4
   const art = Math.min(0.52, (pitch - (isSaga ? 44 : 34)) / ART)
   const foot = (i: number): Point => ({ x: 62, y: top + pitch * (i + 1) - 28 })
   return {
-    narrow: true,
-    width,
-    height,
+    ...room,
     corner: null,
     size: (_full, least) => least,
     small: 13,
@@ -147,7 +146,10 @@ export function floorLayout(
   const layout = { ...floor, aside, services, spots, person: { scale, pitch } }
   return {
     ...layout,
-    route: (from, to) => routeOf(layout, from, to) ?? reversed(routeOf(layout, to, from)),
+    route(from, to) {
+      const back = routeOf(layout, to, from)
+      return routeOf(layout, from, to) ?? (back && reversed(back))
+    },
     powerAt: (id) => (room.narrow ? undefined : powerOf(layout, id)),
   }
 }
@@ -164,8 +166,6 @@ function powerOf(layout: FloorLayout, id: ProcessId): Point | undefined {
   const { y } = foot(services.indexOf(id as Service))
   return { x: 22 - pitch / 2, y: y + names * 0.36 - (spots.get(id)?.y ?? 0) }
 }
-
-const reversed = (route: Route | undefined): Route | undefined => route && ((share) => route(1 - share))
 
 /** A curve from `a` to `b` around the corner `c`. */
 const around =

@@ -21,11 +21,8 @@ const DECISIONS = { none: '', due: 'Awaiting|decision', committed: 'Committed', 
 
 const failed = (times: number): string => (times === 1 ? 'First try|failed' : `${times} tries|failed`)
 
-export function firstLabel(
-  { service, first, failures, isWasted, isSaving }: CellView,
-  { state }: Pick<TicketView, 'state'>,
-  isSaga: boolean,
-): string {
+export function firstLabel(cell: CellView, { state }: Pick<TicketView, 'state'>, isSaga: boolean): string {
+  const { service, first, failures, isWasted, isSaving } = cell
   if (isSaving && first !== 'done') return 'Saving'
   if (failures > 0 && first !== 'done' && first !== 'ready') return failed(failures)
   if (!isSaga) return first === 'failed' ? 'Voted|no' : VOTES[first]
@@ -48,10 +45,8 @@ export function secondLabel({ service, first, second, isWasted }: CellView, isSa
 /** An order in words, for screen readers. */
 export function ticketText(ticket: TicketView, isSaga: boolean): string {
   const cells = ticket.cells.map((cell) => {
-    const labels = [
-      firstLabel(cell, ticket, isSaga) || 'not begun',
-      cell.second === 'none' ? '' : secondLabel(cell, isSaga),
-    ]
+    const second = cell.second === 'none' ? '' : secondLabel(cell, isSaga)
+    const labels = [firstLabel(cell, ticket, isSaga) || 'not begun', second]
     return `${cell.service}: ${labels.filter(Boolean).join(', ').replaceAll('|', ' ').toLowerCase()}`
   })
   return `${nameOf(ticket.customer)}’s order. ${cells.join('; ')}${ticket.blockedSince === null ? '' : '. Blocked'}`
@@ -64,10 +59,8 @@ export const numberOf = (order: string): string => `#${/-(\d+)/.exec(order)?.[1]
 export const CHANGES = { till: `take ${PRICE} coins`, stock: 'use beans', bar: 'make a drink', shelf: 'hand it over' }
 
 /** What a service holds, below its name. */
-export function holdingOf(
-  id: Service,
-  { services, books, machines, customers, queue }: ShopView,
-): { text: string; isBad?: true } {
+export function holdingOf(id: Service, shop: ShopView): { text: string; isBad?: true } {
+  const { services, books, machines, customers, queue } = shop
   const { status = 'up', lockedFor = null, waiting = 0 } = services.find((one) => one.id === id) ?? {}
   if (status !== 'up') return { text: status === 'down' ? 'crashed, memory lost' : status, isBad: true }
   const broken = machines.filter(({ works }) => !works).length
@@ -78,21 +71,11 @@ export function holdingOf(
   if (id === 'stock') return { text: `beans for ${plural(books.beans, 'drink')}` }
   if (id === 'bar' && books.poured > 0 && queue.length === 0)
     return { text: `${plural(books.poured, 'drink')} poured away` }
-  if (id === 'bar')
-    return {
-      text: `${plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'machine')}${queue.length > 0 ? `, ${queue.length} queued` : ''}`,
-    }
-  return {
-    text: customers.some(({ place }) => place === 'shelf')
-      ? 'a drink is ready'
-      : `${plural(
-          Math.max(
-            books.fetched,
-            sum(customers, ({ cups }) => cups),
-          ),
-          'drink',
-        )} served`,
-  }
+  const onDuty = plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'machine')
+  if (id === 'bar') return { text: queue.length > 0 ? `${onDuty}, ${queue.length} queued` : onDuty }
+  if (customers.some(({ place }) => place === 'shelf')) return { text: 'a drink is ready' }
+  const held = sum(customers, ({ cups }) => cups)
+  return { text: `${plural(Math.max(books.fetched, held), 'drink')} served` }
 }
 
 /** The text on a command's pill: in full, and for a phone. */

@@ -1,12 +1,12 @@
-import { headPath, Label as Text, Marks, pathThrough } from '../../../../../ui/index.ts'
+import { boxAround, headPath, Label, Marks, pathThrough, Stroke } from '../../../../../ui/index.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
-import { Label, paint } from '../../Label.tsx'
+import { paint, Play } from '../../marks.tsx'
 import { shownEdges } from '../Arrows.tsx'
 import { type Step, wardStepsOf, wordingsOf } from '../entries.ts'
 import { type Grid, gridOf, SLOTS } from './lane-grid.ts'
 import { LockBars } from './LockBars.tsx'
 import type { DatabaseProps, PartProps } from '../props.ts'
-import { sideOf, toneOf } from '../room-layout.ts'
+import { colorOf, sideOf, toneOf } from '../room-layout.ts'
 import { scheduleOf } from './schedule.ts'
 import { nameIn } from '../speech.ts'
 import { Statement } from '../Statements.tsx'
@@ -49,18 +49,12 @@ export function Lanes({ database, layout, dispatch }: PartProps & Pick<DatabaseP
 function Lane({ id, name, grid: { at, left, end, high, font } }: { id: string; name: string; grid: Grid }) {
   const start = at(-0.5, id)
   const tip = { ...start, x: end - 4 }
+  const line = pathThrough([start, tip]) + headPath(start, tip, high / 4, high / 4)
+  const text = name === id ? `Steps of ${id}` : `${name}’s transaction`
   return (
     <>
-      <path
-        className="tx-line-art"
-        d={pathThrough([start, tip]) + headPath(start, tip, high / 4, high / 4)}
-        stroke={paint(toneOf(id))}
-        strokeWidth={high / 7}
-        opacity={0.4}
-      />
-      <Label x={left} y={start.y + font * 0.35} size={font} weight={680} anchor="start">
-        {name === id ? `Steps of ${id}` : `${name}’s transaction`}
-      </Label>
+      <Stroke d={line} color={colorOf(id)} width={high / 7} opacity={0.4} />
+      <Label text={text} x={left} y={start.y} size={font} weight={680} anchor="start" />
     </>
   )
 }
@@ -72,46 +66,23 @@ function Station({ step, grid: { wide, high, font }, isLatest }: { step: Step; g
   const hasPlay = state === 'next' && wide - high * 0.8 > font * 3.6
   const tone = isVoid ? 'grey' : ['failed', 'waits', 'unknown'].includes(state) ? 'warn' : toneOf(session)
   const isPlanned = state === 'next' || state === 'later'
-  const fill =
-    state === 'later'
-      ? 'scene-wall'
-      : isPlanned || isVoid
-        ? 'panel'
-        : isLatest
-          ? tone
-          : `${tone === 'warn' ? 'gold' : tone}-soft`
+  const soft = `${tone === 'warn' ? 'gold' : tone}-soft`
+  const fill = state === 'later' ? 'scene-wall' : isPlanned || isVoid ? 'panel' : isLatest ? tone : soft
+  const box = boxAround({ x: 0, y: 0 }, wide / 2, high / 2)
+  const outline = {
+    stroke: paint(tone),
+    strokeOpacity: state === 'next' ? 1 : 0.35,
+    strokeWidth: 1.5,
+    strokeDasharray: isPlanned ? '5 5' : undefined,
+  }
+  const place = hasPlay ? { x: high / 4, width: wide - high * 0.8 } : { width: wide - 6 }
+  const color = paint(isLatest ? 'on-strong' : isPlanned || isVoid ? 'dim' : 'ink')
   return (
     <>
-      <rect
-        className="tx-fades"
-        x={-wide / 2}
-        y={-high / 2}
-        width={wide}
-        height={high}
-        rx={high / 2}
-        fill={paint(fill)}
-        stroke={paint(tone)}
-        strokeOpacity={state === 'next' ? 1 : 0.35}
-        strokeWidth={1.5}
-        strokeDasharray={isPlanned ? '5 5' : undefined}
-      />
-      {hasPlay && (
-        <path
-          className="tx-play"
-          d="M-4,-6l10,6 -10,6z"
-          transform={`translate(${-wide / 2 + high * 0.5} 0) scale(${high / 36})`}
-          fill={paint(tone)}
-        />
-      )}
+      <rect className="tx-fades" {...box} rx={high / 2} fill={paint(fill)} {...outline} />
+      {hasPlay && <Play tone={tone} x={box.x + high * 0.5} scale={high / 42} />}
       <g textDecoration={isVoid && step.verb !== 'rollback' && !step.isRolledBack ? 'line-through' : undefined}>
-        <Text
-          text={wordingsOf(step)}
-          x={hasPlay ? high / 4 : 0}
-          width={wide - (hasPlay ? high * 0.8 : 6)}
-          size={font}
-          weight={isLatest ? 640 : 480}
-          color={paint(isLatest ? 'on-strong' : isPlanned || isVoid ? 'dim' : 'ink')}
-        />
+        <Label text={wordingsOf(step)} {...place} size={font} weight={isLatest ? 640 : 480} color={color} />
       </g>
     </>
   )
@@ -143,32 +114,20 @@ function Conflicts({ database, steps, grid: { at, high, wide }, small }: Conflic
         const a = place(from, 'count')
         const b = place(to, 'sign off')
         if (a === null || b === null) return null
+        const text = `${nameIn(database, from)} did not see ${nameIn(database, to)} sign off`
+        const right = Math.max(
+          b.x + wide * (edges.length > 1 ? 1.1 : 0.1),
+          (place(from, 'sign off')?.x ?? 0) - wide * 0.3,
+        )
+        const side =
+          sideOf(from) === 0
+            ? ({ x: a.x - small * 0.3, anchor: 'end' } as const)
+            : ({ x: right, anchor: 'start' } as const)
         return (
           <g key={from} className="tx-edge" data-in-cycle={inCycle || undefined} data-closes={closes || undefined}>
             <title>{says.join('; ')}</title>
-            <path
-              className="tx-line-art"
-              d={pathThrough([a, b]) + headPath(a, b, 10, 5)}
-              stroke={paint(toneOf(from))}
-              strokeWidth={3}
-            />
-            <Label
-              x={
-                sideOf(from) === 0
-                  ? a.x - small * 0.3
-                  : Math.max(
-                      b.x + wide * (edges.length > 1 ? 1.1 : 0.1),
-                      (place(from, 'sign off')?.x ?? 0) - wide * 0.3,
-                    )
-              }
-              y={middle + small * 0.35}
-              size={small}
-              weight={640}
-              tone={toneOf(from)}
-              anchor={sideOf(from) === 0 ? 'end' : 'start'}
-            >
-              {`${nameIn(database, from)} did not see ${nameIn(database, to)} sign off`}
-            </Label>
+            <Stroke d={pathThrough([a, b]) + headPath(a, b, 10, 5)} color={colorOf(from)} width={3} />
+            <Label text={text} {...side} y={middle} size={small} weight={640} color={colorOf(from)} />
           </g>
         )
       })}

@@ -4,6 +4,7 @@ import {
   type Box,
   inset,
   Label,
+  Plate,
   type Point,
   pointedPath,
   spreadLanes,
@@ -11,10 +12,10 @@ import {
 } from '../../../../../ui/index.ts'
 import { rowText } from '../../../narration/database/words.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
-import { Padlock, paint } from '../../Label.tsx'
+import { Padlock, paint } from '../../marks.tsx'
 import type { Step } from '../entries.ts'
 import type { Grid } from './lane-grid.ts'
-import { sideOf, toneOf } from '../room-layout.ts'
+import { colorOf, sideOf, toneOf } from '../room-layout.ts'
 import { type Hold, holdsOf, type Span, spansOf } from './schedule.ts'
 
 interface LockBarsProps {
@@ -92,19 +93,12 @@ function Bar({ span: { holds }, box, room }: { span: Span; box: Box; room: numbe
   const own =
     from === to ? ['short read lock', 'read lock', 'read'] : [`${session}’s ${kind} lock`, `${kind} lock`, kind]
   const text = isShared ? [`shared with ${session}`, 'shared'] : own
-  const tip = to === null ? height * 0.7 : 0
+  const outline = pointedPath({ x, y, width, height }, to === null ? height * 0.7 : 0)
+  const look = isShared ? { fill: 'none', strokeWidth: 1 } : { fill: paint(`${tone}-soft`), strokeWidth: 2 }
   return (
     <g role="img" aria-label={`${session}’s ${kind} lock on ${rowText(row)}, ${to === null ? 'held' : 'released'}`}>
-      <path
-        d={pointedPath({ x, y, width, height }, tip)}
-        fill={isShared ? 'none' : paint(`${tone}-soft`)}
-        stroke={paint(tone)}
-        strokeWidth={isShared ? 1 : 2}
-        strokeLinejoin="round"
-      />
-      <g transform={`translate(${x + 13} ${y + height * 0.6}) scale(${height / 76})`}>
-        <Padlock tone={tone} />
-      </g>
+      <path d={outline} {...look} stroke={paint(tone)} strokeLinejoin="round" />
+      <Padlock tone={tone} x={x + 13} y={y + height * 0.6} scale={height / 76} />
       <Label text={text} x={x + 26} y={y + height / 2} anchor="start" width={Math.min(room - 28, 170)} weight={600} />
     </g>
   )
@@ -130,15 +124,9 @@ function Phases({ holds, now, left, boxOf }: PhasesProps) {
   return (
     <>
       <Label text="Phase of T1" x={left} y={y + height / 2} anchor="start" size={16} width={x} />
-      {phases.map(({ text, from, to }) => {
-        const box = boxOf(from, to)
-        return (
-          <g key={text}>
-            <rect {...box} rx={5} fill={paint(toneOf('T1'))} />
-            <Label text={text} x={box.x + box.width / 2} y={y + height / 2} weight={680} color={paint('on-strong')} />
-          </g>
-        )
-      })}
+      {phases.map(({ text, from, to }) => (
+        <Plate key={text} box={boxOf(from, to)} rx={5} fill={colorOf('T1')} text={text} color={paint('on-strong')} />
+      ))}
     </>
   )
 }

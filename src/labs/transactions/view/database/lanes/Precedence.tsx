@@ -1,25 +1,29 @@
 import {
+  arcOver,
+  Arrow,
   type Box,
   Card,
-  headPath,
+  DiagramStage,
   Indoors,
   Label,
+  Plate,
   type Point,
   type Room,
-  Scene,
   StagePart,
   useShows,
 } from '../../../../../ui/index.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
-import { paint } from '../../Label.tsx'
+import { paint } from '../../marks.tsx'
 import { type Step, wordingsOf } from '../entries.ts'
 import type { DatabaseProps } from '../props.ts'
-import { toneOf } from '../room-layout.ts'
+import { colorOf, toneOf } from '../room-layout.ts'
 import { nameIn } from '../speech.ts'
 import { accessesOf, type Conflict, conflictsOf } from './conflicts.ts'
 
+/** The width of an arrow's line. */
+const ARROW = 3.5
+
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 390 } : { width: 800, height: 280 })
-const layout = (room: Room) => ({ ...room, spots: new Map() })
 
 /** The boxes of the schedule and the graph. */
 function boxesIn({ width, height, narrow }: Room, hasGraph: boolean): [Box, Box] {
@@ -45,20 +49,13 @@ export function Precedence(props: DatabaseProps) {
   const shown = { database, sessions, conflicts: conflictsOf(steps) }
   const hasGraph = useShows('graph')
   return (
-    <Scene
-      {...props}
-      label="The schedule and its conflicts"
-      className="tx-stage"
-      {...{ layout, least }}
-      cuts="none"
-      message={() => null}
-      under={({ width, height }) => <Indoors wall="wall" {...{ width, height }} floor={height - 34} panels={0} />}
-    >
+    <DiagramStage of={props} label="The schedule and its conflicts" className="tx-stage" least={least}>
       {(room) => {
         const [schedule, graph] = boxesIn(room, hasGraph)
         const size = room.narrow ? 15 : Math.min(24, room.width / 50)
         return (
           <>
+            <Indoors {...room} floor={room.height - 34} panels={0} />
             <Schedule {...shown} {...{ steps, size }} box={schedule} />
             <StagePart name="graph">
               <Graph {...shown} size={size} box={graph} />
@@ -66,7 +63,7 @@ export function Precedence(props: DatabaseProps) {
           </>
         )
       }}
-    </Scene>
+    </DiagramStage>
   )
 }
 
@@ -98,41 +95,25 @@ function Schedule({ database, sessions, conflicts, steps, box, size }: PanelProp
     <g role="img" aria-label={`Schedule. ${said.join('; ')}`}>
       <Card {...box} rx={14} />
       <Label text="time" x={axis} y={head} size={size * 0.75} color={paint('dim')} />
-      <Arrow from={{ x: axis, y: top }} to={{ x: axis, y: bottom - 4 }} tone="line-strong" />
+      <Arrow from={{ x: axis, y: top }} to={{ x: axis, y: bottom - 4 }} color={paint('line-strong')} width={ARROW} />
       {sessions.map((id) => (
         <g key={id} transform={`translate(${xOf(id)} 0)`}>
-          <Label text={nameIn(database, id)} y={head} size={size * 1.1} weight={700} color={paint(toneOf(id))} />
+          <Label text={nameIn(database, id)} y={head} size={size * 1.1} weight={700} color={colorOf(id)} />
           <path d={`M0 ${top}V${bottom}`} stroke={paint(`${toneOf(id)}-soft`)} strokeWidth={5} />
         </g>
       ))}
       {steps.map((step) => {
-        const { x, y } = at(step)
         const tone = toneOf(step.session)
         const [full = ''] = wordingsOf(step)
-        const pill = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 }
-        return (
-          <g key={step.number}>
-            <rect {...pill} fill={paint(`${tone}-soft`)} stroke={paint(tone)} strokeWidth={1.5} />
-            <Label
-              text={sessions.length > 2 ? full.replace(/ = .*/, '') : full}
-              {...{ x, y, size }}
-              width={width - 10}
-              weight={600}
-            />
-          </g>
-        )
+        const text = sessions.length > 2 ? full.replace(/ = .*/, '') : full
+        const look = { rx: height / 2, fill: paint(`${tone}-soft`), stroke: paint(tone), strokeWidth: 1.5, weight: 600 }
+        return <Plate key={step.number} {...at(step)} {...{ width, height, text, size }} {...look} />
       })}
       <StagePart name="arrows">
         {conflicts.map(({ from, to }) => {
           const way = Math.sign(xOf(to.session) - xOf(from.session))
-          return (
-            <Arrow
-              key={`${from.number} ${to.number}`}
-              from={at(from, way)}
-              to={at(to, -way)}
-              tone={toneOf(from.session)}
-            />
-          )
+          const ends = { from: at(from, way), to: at(to, -way) }
+          return <Arrow key={`${from.number} ${to.number}`} {...ends} color={colorOf(from.session)} width={ARROW} />
         })}
       </StagePart>
     </g>
@@ -153,6 +134,7 @@ function Graph({ database, sessions, conflicts, box, size }: PanelProps) {
   )
   const order = database.graph.order?.map((id) => nameIn(database, id.slice(0, 2))).join(', then ')
   const verdict = order ? `✓ No cycle: ${order}` : '⚠\uFE0E A cycle: no order of turns fits'
+  const foot = { x, y: box.y + box.height - size * 1.3, width: box.width - 16 }
   const said = edges.map(({ from, to }) => `${nameIn(database, from)} before ${nameIn(database, to)}`)
   return (
     <g role="img" aria-label={`Precedence graph. ${said.join('; ')}. ${verdict}`}>
@@ -161,47 +143,25 @@ function Graph({ database, sessions, conflicts, box, size }: PanelProps) {
       {edges.map(({ from, to, rows }) => {
         const way = Math.sign(xOf(to) - xOf(from))
         const middle = (xOf(from) + xOf(to)) / 2
-        const tone = toneOf(from)
+        const color = colorOf(from)
         const level = y - way * r * 0.75
         const rise = way * Math.min(box.height - 150, Math.abs(xOf(to) - middle) * 0.7)
         const end = (id: string, side: number) => ({ x: xOf(id) + side * r * 0.85, y: level })
+        const words = { x: middle, y: level - rise / 2 - way * size * 0.85, size: size * 0.9 }
         return (
           <g key={from + to}>
-            <Arrow from={end(from, way)} via={{ x: middle, y: level - rise }} to={end(to, -way)} tone={tone} />
-            <Label
-              text={`on ${rows}`}
-              x={middle}
-              y={level - rise / 2 - way * size * 0.85}
-              size={size * 0.9}
-              weight={640}
-              color={paint(tone)}
-            />
+            <Arrow route={arcOver(end(from, way), end(to, -way), rise / 2)} color={color} width={ARROW} />
+            <Label text={`on ${rows}`} {...words} weight={640} color={color} />
           </g>
         )
       })}
       {sessions.map((id) => (
         <g key={id} transform={`translate(${xOf(id)} ${y})`}>
-          <circle r={r} fill={paint(toneOf(id))} />
+          <circle r={r} fill={colorOf(id)} />
           <Label text={nameIn(database, id)} size={size * 1.1} weight={700} color={paint('on-strong')} />
         </g>
       ))}
-      <Label
-        text={verdict}
-        {...{ x, size }}
-        y={box.y + box.height - size * 1.3}
-        width={box.width - 16}
-        weight={700}
-        color={paint(order ? 'green' : 'warn')}
-      />
-    </g>
-  )
-}
-
-function Arrow({ from, to, via = from, tone }: { from: Point; to: Point; via?: Point; tone: string }) {
-  return (
-    <g className="tx-line-art" stroke={paint(tone)} strokeWidth={3.5}>
-      <path d={`M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}`} />
-      <path d={headPath(via, to, 12, 7)} />
+      <Label text={verdict} {...foot} size={size} weight={700} color={paint(order ? 'green' : 'warn')} />
     </g>
   )
 }
