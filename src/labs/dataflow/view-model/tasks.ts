@@ -73,23 +73,18 @@ function copiesOf(world: World<Flow>, { output }: Task): TaskView['copies'] {
   })
 }
 
-function spansOf(
-  world: World<Flow>,
-  job: Job,
-  { running, beaten = [], doneOn, doneAt, took, runs, part }: Task,
-): Span[] {
+function spansOf(world: World<Flow>, job: Job, task: Task): Span[] {
+  const { running, beaten = [], doneOn, doneAt, took, runs, part } = task
   const won = doneOn === null || runs === 0 ? [] : [{ worker: doneOn, since: doneAt - took }]
   const first = Math.min(...[...running, ...beaten, ...won].map(({ since }) => since))
+  const length = world.config.blockTime * blockSize(world.config, part)
   const spanOf =
     (state: Span['state']) =>
     ({ worker, since }: Pick<Placed, 'worker' | 'since'>): Span => ({
       worker,
       since: since - job.since,
       until: state === 'running' ? null : doneAt - job.since,
-      due:
-        since -
-        job.since +
-        world.config.blockTime * blockSize(world.config, part) * (workerOf(world, worker)?.slowdown ?? 1),
+      due: since - job.since + length * (workerOf(world, worker)?.slowdown ?? 1),
       state,
       isBackup: since > first,
     })

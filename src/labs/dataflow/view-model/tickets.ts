@@ -23,12 +23,8 @@ export function ticketsOf(world: World<Flow>): Ticket[] {
 }
 
 function ticketOf(world: World<Flow>, line: number, isPending: boolean): Ticket {
-  const {
-    tuples = [],
-    isOpen = false,
-    isReplay = false,
-    dueAt = null,
-  } = (isPending && lineOf(world, runningSpout(world), line)) || {}
+  const pending = isPending ? lineOf(world, runningSpout(world), line) : null
+  const { tuples = [], isOpen = false, isReplay = false, dueAt = null } = pending ?? {}
   const state = isOpen ? 'open' : line < (runningSpout(world)?.next ?? storeOf(world).saved) ? 'done' : 'next'
   const moving = movingWords(world, line)
   const added = storeOf(world).added.get(line)

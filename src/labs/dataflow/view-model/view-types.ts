@@ -1,6 +1,7 @@
 import type { Micros, ProcessFields, TimerView } from '../../../kit/index.ts'
-import type { Config, System } from '../protocol/config.ts'
-import type { Hosts, Id, Program, Read, Stage } from '../protocol/messages.ts'
+import type { Config } from '../protocol/config.ts'
+import type { Hosts, Id, Read, Stage } from '../protocol/messages.ts'
+import type { Job } from '../protocol/state.ts'
 
 /** A message in flight shows at most this many letters of its word. */
 export const WORD_ON_PILL = 14
@@ -133,31 +134,17 @@ export interface LogLine extends Omit<TextLine, 'isTwice'>, Pick<Tally, 'count' 
   isOpen: boolean
 }
 
-export interface FlowView {
-  system: System
-  state: Config['state']
-  backup: Config['backup']
-  map: Config['map']
-  reduce: Config['reduce']
+type Settings = Pick<Config, 'system' | 'state' | 'backup' | 'map' | 'reduce' | 'cache' | 'keepCapitals' | 'reducers'>
+
+export interface FlowView extends Settings {
   passes: readonly Pass[]
-  cache: boolean
-  keepCapitals: boolean
-  reducers: number
   /** A few lines of the text: its first, or those around a stream's line. */
   page: readonly TextLine[]
   lines: number
   /** The beginning of each block. */
   blocks: readonly { text: string; words: readonly string[]; hasMore: boolean }[]
   machines: readonly MachineView[]
-  job: {
-    id: number
-    program: Program
-    done: boolean
-    failed: boolean
-    lostBlock: number | null
-    lines: number
-    age: Micros
-  } | null
+  job: (Pick<Job, 'id' | 'program' | 'done' | 'failed' | 'lines'> & { lostBlock: number | null; age: Micros }) | null
   tasks: readonly TaskView[]
   /** The word that the pictures follow, and that the client asks for. */
   followed: Tally

@@ -36,7 +36,7 @@ export function Result({ view, setWindow }: LabProps<FlowView>) {
       </p>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
       <div role="region" aria-label="All counts" tabIndex={0}>
-        <DataTable columns={COLUMNS} rows={rows.slice(0, most)} rowKey={({ word }) => word} dense />
+        <DataTable columns={COLUMNS} rows={rows.slice(0, most)} dense />
         {rows.length > most && <Tool onClick={() => setMost(most + PAGE)}>Show more words</Tool>}
       </div>
       <Tool disabled={result === null ? 'the result is loading' : null} onClick={() => save(rows)}>

@@ -6,6 +6,7 @@ import {
   type LabView,
   type Offers,
   onDemand,
+  Section,
   usePicture,
 } from '../../../ui/index.ts'
 import type { FlowView, MachineView } from '../view-model/view-types.ts'
@@ -15,6 +16,7 @@ import { Result } from './Result.tsx'
 import { TupleDropper } from './TupleDropper.tsx'
 import './dataflow.css'
 
+const OwnText = onDemand<LabProps<FlowView> & { close(): void }>(async () => (await import('./OwnText.tsx')).OwnText)
 const Race = onDemand(async () => (await import('./mapreduce/Race.tsx')).Race)
 const Functions = onDemand(async () => (await import('./mapreduce/Functions.tsx')).Functions)
 const Passes = onDemand(async () => (await import('./spark/Passes.tsx')).Passes)
@@ -35,14 +37,8 @@ const offers: Offers<FlowView> = ({ machines, system, hosts }, id) => {
     disabled,
     command: { type: 'act', process: id, action },
   })
-  if (system !== 'stream')
-    return [
-      [
-        machine.slowdown > 1
-          ? offer('Run tasks at full speed', { type: 'throttle', factor: 1 })
-          : offer('Run tasks 10 times slower', { type: 'throttle', factor: 10 }),
-      ],
-    ]
+  const [pace, factor] = machine.slowdown > 1 ? ['at full speed', 1] : ['10 times slower', 10]
+  if (system !== 'stream') return [[offer(`Run tasks ${pace}`, { type: 'throttle', factor })]]
   const runs = (name: string) => Object.keys(hosts).some((task) => task.startsWith(name) && hosts[task] === id)
   return [
     [
@@ -52,8 +48,6 @@ const offers: Offers<FlowView> = ({ machines, system, hosts }, id) => {
     ],
   ]
 }
-
-const OwnText = onDemand<LabProps<FlowView> & { close(): void }>(async () => (await import('./OwnText.tsx')).OwnText)
 
 export const view: LabView<FlowView> = {
   Stage,
@@ -83,7 +77,7 @@ function Stage(props: LabProps<FlowView>) {
 function Counts(props: LabProps<FlowView>) {
   const { system, reported, hosts } = props.view
   return (
-    <section className="section">
+    <Section>
       {system === 'stream' && (
         <p>
           The total bolt on {hosts['total']} has heard of {reported} words. Each count task reports its sum once a
@@ -91,7 +85,7 @@ function Counts(props: LabProps<FlowView>) {
         </p>
       )}
       <Result {...props} />
-    </section>
+    </Section>
   )
 }
 
@@ -110,9 +104,8 @@ const BLOCKS: readonly Column<MachineView>[] = [
 
 function Blocks({ view: { machines } }: LabProps<FlowView>) {
   return (
-    <section className="section">
-      <h3 className="section-title">Replicas in HDFS</h3>
-      <DataTable columns={BLOCKS} rows={machines.filter(({ rack }) => rack !== null)} rowKey={({ id }) => id} />
-    </section>
+    <Section title="Replicas in HDFS">
+      <DataTable columns={BLOCKS} rows={machines.filter(({ rack }) => rack !== null)} />
+    </Section>
   )
 }

@@ -11,15 +11,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: [0, 1, 2].map((part) => (
-      <rect
-        key={part}
-        x={part * 11 - 15}
-        y={7 * part - 15}
-        width={8}
-        height={30 - 7 * part}
-        rx={2}
-        fill={taskColor(part)}
-      />
+      <rect key={part} x={part * 11 - 15} y={7 * part - 15} width={8} height={30 - 7 * part} fill={taskColor(part)} />
     )),
     says: 'MapReduce: a map’s output, with one bar for each reducer.',
   },

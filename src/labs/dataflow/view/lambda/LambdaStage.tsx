@@ -22,6 +22,7 @@ import { Log } from './Log.tsx'
 export function LambdaStage(props: LabProps<FlowView>) {
   const { view } = props
   const { line } = view
+  const lost = [0, 1, 2].flatMap((task) => line?.tuples.find((one) => one.state === 'lost' && one.task === task) ?? [])
   const under = (laid: LambdaLayout, room: Room) => (
     <>
       <Indoors {...room} floor={laid.bench.y + laid.bench.height - 12} panels={0} />
@@ -33,7 +34,7 @@ export function LambdaStage(props: LabProps<FlowView>) {
       {...props}
       {...{ layout, least, under }}
       label="One word in the log, the batch view and the speed view"
-      message={(flight, laid) => lookOf(flight, { view, layout: laid as LambdaLayout })}
+      message={(flight, laid) => lookOf(flight, { view, layout: laid })}
     >
       {(laid, room) => (
         <>
@@ -41,15 +42,10 @@ export function LambdaStage(props: LabProps<FlowView>) {
             <Log view={view} layout={laid} />
           </StagePart>
           <Layers view={view} layout={laid} />
-          {[0, 1, 2].map((task) => {
-            const lost = line?.tuples.find((tuple) => tuple.state === 'lost' && tuple.task === task)
-            return (
-              line &&
-              lost && (
-                <LostWord key={task} word={lost.word} at={laneOf({ view, layout: laid }, line.number, task)(0.5)} />
-              )
-            )
-          })}
+          {line &&
+            lost.map(({ task, word }) => (
+              <LostWord key={task} word={word} at={laneOf({ view, layout: laid }, line.number, task)(0.5)} />
+            ))}
           <Robot view={view} id="m1" title="master" color="var(--gold)" />
           <Workers view={view} layout={laid} room={room} />
           <StagePart name="answer">
@@ -90,27 +86,18 @@ function Workers({ view, layout: { bench, spots }, room }: Drawn & { room: Room 
         const running = view.tasks.filter(({ worker, state }) => worker === id && state === 'running').length
         const tasks = Object.keys(view.hosts).filter((task) => view.hosts[task] === id && task !== 'total')
         const roles = [...new Set(tasks.map((task) => task.split(' ')[0]))].join(', ')
-        const duties = { batch: [plural(running, 'task')], speed: [roles, plural(tasks.length, 'task')] }
+        const place = { x: spots.get(id)?.x ?? 0, width: width - 6, size: 14, weight: 600 }
+        const duty = (layer: 'speed' | 'batch', ...wordings: string[]) =>
+          status === 'up'
+            ? { text: wordings.map((words) => `${layer}: ${words}`), color: COLORS[layer] }
+            : { text: wordings.map((words) => `✕ ${layer}: ${words}`), color: 'var(--fault)' }
         return (
           <g key={id}>
             <Robot view={view} id={id} face={running > 0 ? 'calling' : 'calm'} />
-            {hasDuties &&
-              (['speed', 'batch'] as const).map((layer, i) => {
-                if ((layer === 'batch' ? running : tasks.length) === 0) return null
-                const isHalted = status !== 'up'
-                return (
-                  <Label
-                    key={layer}
-                    text={duties[layer].map((duty) => `${isHalted ? '✕ ' : ''}${layer}: ${duty}`)}
-                    x={spots.get(id)?.x ?? 0}
-                    y={y + 19 * i}
-                    size={14}
-                    width={width - 6}
-                    weight={600}
-                    color={isHalted ? 'var(--fault)' : COLORS[layer]}
-                  />
-                )
-              })}
+            {hasDuties && tasks.length > 0 && (
+              <Label {...duty('speed', roles, plural(tasks.length, 'task'))} {...place} y={y} />
+            )}
+            {hasDuties && running > 0 && <Label {...duty('batch', plural(running, 'task'))} {...place} y={y + 19} />}
           </g>
         )
       })}

@@ -2,7 +2,7 @@ import { plural, seconds } from '../../../../kit/index.ts'
 import { type Box, Card, clamp, Label, StagePart, type Wordings } from '../../../../ui/index.ts'
 import { isStillCounting, missingIn } from '../../view-model/still-counting.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
-import { Tokens } from '../parts/marks.tsx'
+import { HeadedCard, Tokens } from '../parts/marks.tsx'
 import { COLORS, type Drawn } from './layout.ts'
 
 /** Batch view + speed view = answer. */
@@ -58,45 +58,19 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
   const middle = y + height / 2 + 3
   const size = clamp(height * 0.3, 20, 40)
   const title = { y: y + head / 2, color: 'var(--on-strong)' }
+  const heading = keepCapitals ? [`${name} view: buggy code`, `${name}: bug`] : `${name} view`
+  const extent = lines.length === 0 ? 'empty' : [`${lines.length > 1 ? 'lines' : 'line'} ${range}`, range]
+  const most = Math.max(5, lambda.batchTruth, Math.max(followed.count, followed.truth) - lambda.batch)
+  const bar = { x: x + 10, y: middle - size * 0.4, width: width - 2 * size - 20, height: size * 0.8 }
+  const left = { x: x + 10, width: width * 0.54, size: width > 200 ? 18 : 14 }
+  const number = { x: x + width - 12, y: middle, width: 2 * size, size, color }
   return (
     <>
-      <Card {...box} rx={10} />
-      <path
-        d={`M${x} ${y + head}V${y + 10}q0 -10 10 -10h${width - 20}q10 0 10 10V${y + head}z`}
-        fill={keepCapitals ? 'var(--fault)' : color}
-      />
-      <Label
-        {...title}
-        text={keepCapitals ? [`${name} view: buggy code`, `${name}: bug`] : `${name} view`}
-        x={x + 10}
-        anchor="start"
-        size={width > 200 ? 18 : 14}
-        width={width * 0.54}
-        weight={700}
-      />
-      <Label
-        {...title}
-        text={lines.length === 0 ? 'empty' : [`${lines.length > 1 ? 'lines' : 'line'} ${range}`, range]}
-        x={x + width - 8}
-        anchor="end"
-        width={width * 0.46 - 20}
-      />
-      <Tokens
-        tally={{ count, truth: count - surplusIn(lines) }}
-        color={color}
-        most={Math.max(5, lambda.batchTruth, Math.max(followed.count, followed.truth) - lambda.batch)}
-        isFinal
-        box={{ x: x + 10, y: middle - size * 0.4, width: width - 2 * size - 20, height: size * 0.8 }}
-      />
-      <Label
-        text={`${count}`}
-        x={x + width - 12}
-        y={middle}
-        anchor="end"
-        {...{ size, color }}
-        width={2 * size}
-        weight={700}
-      />
+      <HeadedCard {...{ box, head }} rx={10} color={keepCapitals ? 'var(--fault)' : color} />
+      <Label {...title} {...left} text={heading} anchor="start" weight={700} />
+      <Label {...title} text={extent} x={x + width - 8} anchor="end" width={width * 0.46 - 20} />
+      <Tokens tally={{ count, truth: count - surplusIn(lines) }} box={bar} {...{ color, most }} isFinal />
+      <Label text={`${count}`} {...number} anchor="end" weight={700} />
       <Label text={note} x={x + 10} y={y + height - head / 2} anchor="start" width={width - 16} color="var(--dim)" />
     </>
   )
@@ -105,14 +79,8 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
 function verdictOf(view: FlowView): { text: Wordings; color: string } {
   const { lambda, followed } = view
   const { count, truth } = followed
-  if (count === truth)
-    return {
-      text:
-        lambda.appended > lambda.begun
-          ? [`✓ right up to line ${lambda.begun}`, `✓ to line ${lambda.begun}`]
-          : '✓ right',
-      color: 'var(--ok)',
-    }
+  const soFar = [`✓ right up to line ${lambda.begun}`, `✓ to line ${lambda.begun}`]
+  if (count === truth) return { text: lambda.appended > lambda.begun ? soFar : '✓ right', color: 'var(--ok)' }
   if (isStillCounting(view)) return { text: 'still counting', color: 'var(--dim)' }
   return {
     text: [`⚠\uFE0E too ${count > truth ? 'high' : 'low'}: should be ${truth}`, `⚠\uFE0E should be ${truth}`],
@@ -124,18 +92,13 @@ function Sum({ view, box }: { view: FlowView; box: Box }) {
   const { word, count } = view.followed
   const isMute = view.machines.some(({ id, status }) => id === 's1' && status !== 'up')
   const verdict = isMute ? { text: ['no store, no answer', 'no answer'], color: 'var(--fault)' } : verdictOf(view)
+  const answer = { text: isMute ? '?' : `${count}`, size: clamp(box.height * 0.36, 22, 52), color: verdict.color }
   const line = { x: box.x + box.width / 2, width: box.width - 12, size: box.height > 90 ? 18 : 14, weight: 700 }
   return (
     <g data-word={word}>
       <Card {...box} rx={10} />
       <Label {...line} text={[`Answer for “${word}”`, `“${word}”`]} y={box.y + box.height * 0.17} />
-      <Label
-        {...line}
-        text={isMute ? '?' : `${count}`}
-        color={verdict.color}
-        y={box.y + box.height * 0.51}
-        size={clamp(box.height * 0.36, 22, 52)}
-      />
+      <Label {...line} {...answer} y={box.y + box.height * 0.51} />
       <Label {...line} {...verdict} y={box.y + box.height * 0.84} />
     </g>
   )

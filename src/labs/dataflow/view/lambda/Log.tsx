@@ -1,9 +1,11 @@
 import { plural } from '../../../../kit/index.ts'
-import { type Box, fitText, inset, Label, memoByValue, useScene } from '../../../../ui/index.ts'
+import { type Box, fitText, inset, Label, memoByValue, Plate, type Point, useScene } from '../../../../ui/index.ts'
 import type { LogLine } from '../../view-model/view-types.ts'
 import { Robot } from '../parts/Cast.tsx'
 import { Marked } from '../parts/Paper.tsx'
 import { COLORS, type Drawn, stretchOf } from './layout.ts'
+
+const RECOUNT = { fill: 'none', stroke: 'var(--blue)', strokeWidth: 3, dashed: true }
 
 /** The whole log as one strip. A frame surrounds the lines that a running batch job reads. */
 export function Log(drawn: Drawn) {
@@ -15,47 +17,25 @@ export function Log(drawn: Drawn) {
   const pitch = stretchOf(drawn, 0, 1).width
   const every = [1, 5, 10].find((step) => step * pitch > 23) ?? 20
   const title = `${narrow ? 'The log' : 'Append-only log'}: ${plural(log.length, 'line')}${unread > 0 ? `, ${unread} unread` : ''}`
+  const heading = narrow ? { x: 78, y: 17 } : { x, y: y / 2 + 1, width: width - 390 }
+  const keyName = { x: x + width - 266, y: heading.y, width: 116, size: 14 }
+  const numbers = log.map(({ number }) => number).filter((number) => number % every === 0)
+  const xOf = (number: number) =>
+    Math.min(x + width - 11, x + (number - 1) * pitch + (pitch > WITH_WORD ? 14 : pitch / 2))
   return (
     <>
       <Robot view={view} id="l1" color="var(--gold)" />
-      <Label
-        width={narrow ? undefined : width - 390}
-        text={title}
-        x={narrow ? 78 : x}
-        y={narrow ? 17 : y / 2 + 1}
-        anchor="start"
-        size={16}
-        weight={640}
-      />
-      <Key x={narrow ? 84 : x + width - 250} y={narrow ? 38 : y / 2 + 1} />
-      {!narrow && (
-        <Label
-          width={116}
-          text={[`Each “${followed.word}” is`, 'The word is']}
-          x={x + width - 266}
-          y={y / 2 + 1}
-          anchor="end"
-          size={14}
-        />
-      )}
+      <Label text={title} {...heading} anchor="start" size={16} weight={640} />
+      <Key x={narrow ? 84 : x + width - 250} y={narrow ? 38 : heading.y} />
+      {!narrow && <Label text={[`Each “${followed.word}” is`, 'The word is']} {...keyName} anchor="end" />}
       <rect className="df-tray" {...inset(layout.log, -2)} rx={7} />
       {log.map((line, i) => (
         <Cell key={line.number} line={line} word={followed.word} box={stretchOf(drawn, i, i + 1)} />
       ))}
-      {log.map(
-        ({ number }) =>
-          number % every === 0 && (
-            <Label
-              key={number}
-              text={`${number}`}
-              x={Math.min(x + width - 11, x + (number - 1) * pitch + (pitch > WITH_WORD ? 14 : pitch / 2))}
-              y={y + 12}
-              size={14}
-              weight={640}
-            />
-          ),
-      )}
-      {job?.done === false && <rect className="df-recount" {...inset(stretchOf(drawn, 0, job.lines), -3)} rx={8} />}
+      {numbers.map((number) => (
+        <Label key={number} text={`${number}`} x={xOf(number)} y={y + 12} size={14} weight={640} />
+      ))}
+      {job?.done === false && <Plate box={inset(stretchOf(drawn, 0, job.lines), -3)} {...RECOUNT} />}
     </>
   )
 }
@@ -69,18 +49,12 @@ const Key = ({ x, y }: { x: number; y: number }) =>
   ))
 
 /** A repeat is a second token on top of the first. */
-const Token = ({ is, x, y, r }: { is: string; x: number; y: number; r: number }) =>
-  (is === 'extra' ? [r / 2, -r / 2] : [0]).map((shift) => (
-    <circle
-      key={shift}
-      className="df-token"
-      data-is={is}
-      cx={x}
-      cy={y + shift}
-      r={r}
-      style={{ strokeWidth: Math.min(2, r / 3) }}
-    />
+function Token({ is, x, y, r }: Point & { is: string; r: number }) {
+  const style = { strokeWidth: Math.min(2, r / 3) }
+  return (is === 'extra' ? [y + r / 2, y - r / 2] : [y]).map((cy) => (
+    <circle key={cy} className="df-token" data-is={is} cx={x} {...{ cy, r, style }} />
   ))
+}
 
 /** A line of this width has room for the followed word. */
 const WITH_WORD = 52
@@ -92,50 +66,26 @@ const Cell = memoByValue(function Cell({ line, word, box }: { line: LogLine; wor
   const { x, y, width, height } = box
   const is = isMissing ? 'missing' : count > truth ? 'extra' : count === truth ? 'counted' : 'coming'
   const spelling = text.split(/[^\p{L}\p{M}]+/u).find((one) => one.toLowerCase() === word) ?? '…'
-  const { lines, size } = fitText([width > WITH_TEXT * 0.8 ? text : spelling, spelling, ''], {
-    width: width - 10,
-    size: 16,
-    lines: 2,
-    font: 700,
-  })
+  const wordings = [width > WITH_TEXT * 0.8 ? text : spelling, spelling, '']
+  const { lines, size } = fitText(wordings, { width: width - 10, size: 16, lines: 2, font: 700 })
   const token =
     width > WITH_WORD
       ? { x: x + width - 14, y: y + 13, r: 7 }
       : { x: x + width / 2, y: y + height * 0.64, r: Math.min(11, width * 0.34) }
   const tag =
     is === 'extra' ? (count === 2 * truth ? 'twice' : 'repeated') : isMissing ? 'missed' : isOpen ? 'open' : layer
+  const outline = { ...inset(box, Math.min(1.5, width / 16), 1), rx: Math.min(5, width / 5) }
+  const tagColor = is === 'extra' || isMissing ? 'var(--notice)' : 'var(--dim)'
+  const marked = { word, size, width, x: x + 6, color: isMissing ? 'var(--fault)' : COLORS[layer] }
+  const yOf = (i: number) => y + 9 + height / 2 + 16 * (i - (lines.length - 1) / 2)
   return (
     <g data-line={number} style={{ color: COLORS[layer] }}>
       <title>{`${number}: ${text}`}</title>
-      <rect
-        className="df-line"
-        data-open={isOpen || undefined}
-        {...inset(box, Math.min(1.5, width / 16), 1)}
-        rx={Math.min(5, width / 5)}
-        strokeWidth={Math.min(1.5, width / 20)}
-      />
+      <rect className="df-line" data-open={isOpen || undefined} {...outline} strokeWidth={Math.min(1.5, width / 20)} />
       {truth > 0 && <Token is={is} {...token} />}
-      {width > WITH_TEXT && (
-        <Label
-          text={tag}
-          x={x + 28}
-          y={y + 12}
-          anchor="start"
-          size={14}
-          color={is === 'extra' || isMissing ? 'var(--notice)' : 'var(--dim)'}
-        />
-      )}
+      {width > WITH_TEXT && <Label text={tag} x={x + 28} y={y + 12} anchor="start" size={14} color={tagColor} />}
       {width > WITH_WORD &&
-        [...lines.entries()].map(([i, part]) => (
-          <Marked
-            key={i}
-            text={part}
-            {...{ word, size, width }}
-            color={isMissing ? 'var(--fault)' : COLORS[layer]}
-            x={x + 6}
-            y={y + 9 + height / 2 + 16 * (i - (lines.length - 1) / 2)}
-          />
-        ))}
+        [...lines.entries()].map(([i, part]) => <Marked key={i} text={part} {...marked} y={yOf(i)} />)}
     </g>
   )
 })

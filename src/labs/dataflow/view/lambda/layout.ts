@@ -40,20 +40,15 @@ export function layout(room: Room, processes: readonly Standing[]): LambdaLayout
 
 function across({ width, height }: Room): Boxes {
   const r = clamp(height * 0.085 - 5, 16, Math.min(42, width * 0.03))
-  const log = {
-    x: 2 * r + 44,
-    y: height > 330 ? 36 : 26,
-    width: width - 2 * r - 60,
-    height: clamp(height * 0.16, 56, 96),
-  }
-  const ground = height - (height > 330 ? 48 : 24)
+  const isTall = height > 330
+  const log = { x: 2 * r + 44, y: isTall ? 36 : 26, width: width - 2 * r - 60, height: clamp(height * 0.16, 56, 96) }
+  const ground = height - (isTall ? 48 : 24)
   const top = log.y + log.height + clamp(height * 0.2 - 22, 30, 110)
-  const card = { y: top, width: width * 0.325, height: Math.min(170, ground - 2.7 * r - top - (height > 330 ? 20 : 0)) }
-  const speed = { ...card, x: 16 + width * 0.37 }
+  const card = { y: top, width: width * 0.325, height: Math.min(170, ground - 2.7 * r - top - (isTall ? 20 : 0)) }
   return {
     log,
-    speed,
     batch: { ...card, x: 16 },
+    speed: { ...card, x: 16 + width * 0.37 },
     sum: { ...card, x: 16 + width * 0.74, width: width * 0.26 - 32 },
     bench: { x: 16, y: ground - 2 * r, width: width * 0.695, height: 2 * r },
     crew: [

@@ -1,4 +1,5 @@
-import { type Box, column, inset, Label, memoByValue, middleOf, row } from '../../../../ui/index.ts'
+import { sum } from 'd3'
+import { type Box, column, inset, Label, memoByValue, middleOf, Plate, row } from '../../../../ui/index.ts'
 import type { Pair, TaskView } from '../../view-model/view-types.ts'
 import { taskColor, tiles } from '../parts/layout.ts'
 
@@ -17,23 +18,14 @@ export const Shelf = memoByValue(function Shelf({ box, copies }: { box: Box; cop
   const drop = box.y + box.height - Math.max(...cells.map(({ y, height }) => y + height))
   return copies.map(({ block, text, use }, i) => {
     const cell = inset(cells[i] as Box, 1.5)
-    const { x, y } = middleOf(cell)
-    const weight = use === 'none' ? 400 : 640
+    const look = { size: 14, weight: use === 'none' ? 400 : 640 }
     return (
       <g key={block} className="df-copy" data-block={block + 1} data-use={use} transform={`translate(0 ${drop})`}>
         <rect {...cell} rx={4} />
         {hasText ? (
-          <Label
-            text={[`${block + 1}\u2002${text}`]}
-            x={cell.x + 6}
-            y={y}
-            anchor="start"
-            size={14}
-            width={cell.width - 8}
-            weight={weight}
-          />
+          <Label text={`${block + 1}\u2002${text}`} box={inset(cell, 5)} anchor="start" {...look} />
         ) : (
-          cell.width > 17 && cell.height > 14 && <Label text={`${block + 1}`} {...{ x, y, weight }} size={13} />
+          cell.width > 17 && cell.height > 14 && <Label text={`${block + 1}`} {...middleOf(cell)} {...look} size={13} />
         )}
       </g>
     )
@@ -75,34 +67,25 @@ export const Tray = memoByValue(function Tray({ box, files: all, only }: TrayPro
   )
 })
 
-const hasAllPairs = ({ pairs, sizes }: File): boolean => pairs.length === sizes.reduce((sum, size) => sum + size, 0)
+const hasAllPairs = ({ pairs, sizes }: File): boolean => pairs.length === sum(sizes)
 
 /** A word's pairs as one. */
 function pairOf({ pairs }: File, word: string | null): Pair | undefined {
   const own = pairs.filter((pair) => pair.word === word)
-  return own[0] && { ...own[0], count: own.reduce((sum, { count }) => sum + count, 0) }
+  return own[0] && { ...own[0], count: sum(own, ({ count }) => count) }
 }
 
 function Contents({ file, box, only }: { file: File; box: Box; only: string | null }) {
   const { part, state, sizes, pairs } = file
   const name = `${part + 1}`
   if (state !== 'done') {
-    const isLost = state === 'lost'
-    const text = isLost
-      ? [`✕ output of block ${name} is lost`, `✕ ${name} is lost`, `✕ ${name}`, '✕']
-      : [`mapping block ${name} …`, `${name} …`, '…']
-    return (
-      box.height > 12 &&
-      box.width > 12 && (
-        <Label
-          text={text}
-          {...middleOf(box)}
-          width={box.width}
-          weight={isLost ? 640 : 400}
-          color={isLost ? 'var(--fault)' : 'var(--dim)'}
-        />
-      )
-    )
+    const lost = {
+      text: [`✕ output of block ${name} is lost`, `✕ ${name} is lost`, `✕ ${name}`, '✕'],
+      weight: 640,
+      color: 'var(--fault)',
+    }
+    const running = { text: [`mapping block ${name} …`, `${name} …`, '…'], color: 'var(--dim)' }
+    return box.height > 12 && box.width > 12 && <Label box={box} {...(state === 'lost' ? lost : running)} />
   }
   const isAll = hasAllPairs(file)
   const followed = isAll ? undefined : pairOf(file, only)
@@ -123,17 +106,8 @@ function Contents({ file, box, only }: { file: File; box: Box; only: string | nu
       {hasName && <Label text={name} x={box.x + 10} y={middleOf(box).y} size={14} weight={640} />}
       {[...row(bars, sizes.length, 16).entries()].map(([task, { x, width }]) => {
         const height = (Math.max(0, bars.height) * (sizes[task] ?? 0)) / most
-        return (
-          <rect
-            key={task}
-            x={x}
-            y={bars.y + bars.height - height}
-            width={width * 0.85}
-            height={height}
-            rx={2}
-            fill={taskColor(task)}
-          />
-        )
+        const bar = { x, y: bars.y + bars.height - height, width: width * 0.85, height }
+        return <rect key={task} {...bar} rx={2} fill={taskColor(task)} />
       })}
     </>
   )
@@ -152,17 +126,8 @@ function FollowedPair({ name, pair, box }: { name: string; pair: Pair; box: Box 
 }
 
 function Chip({ pair: { word, count, task }, box, isFaint }: { pair: Pair; box: Box; isFaint: boolean }) {
-  return (
-    <>
-      <rect {...box} rx={box.height > 26 ? 10 : 5} fill={isFaint ? 'var(--grey-soft)' : taskColor(task)} />
-      <Label
-        text={[`${word}, ${count}`, word]}
-        {...middleOf(box)}
-        size={15}
-        width={box.width - 6}
-        weight={600}
-        color={isFaint ? 'var(--dim)' : 'var(--on-strong)'}
-      />
-    </>
-  )
+  const look = isFaint
+    ? { fill: 'var(--grey-soft)', color: 'var(--dim)' }
+    : { fill: taskColor(task), color: 'var(--on-strong)' }
+  return <Plate box={box} rx={box.height > 26 ? 10 : 5} text={[`${word}, ${count}`, word]} weight={600} {...look} />
 }

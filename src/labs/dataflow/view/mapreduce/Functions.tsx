@@ -4,21 +4,24 @@ import {
   Card,
   column,
   curved,
+  DiagramStage,
   Indoors,
   inset,
   Label,
   type LabProps,
   middleOf,
   pathOf,
+  Plate,
   type Room,
   row,
-  Scene,
+  Stroke,
   useShows,
 } from '../../../../ui/index.ts'
 import { mapLines } from '../../protocol/batch/functions.ts'
 import type { FlowView, Pair } from '../../view-model/view-types.ts'
 import { least } from '../parts/layout.ts'
 import { MapReduceStage } from './MapReduceStage.tsx'
+import { BRIGHT_CHALK, CHALK } from '../parts/marks.tsx'
 
 const EMITS = { count: 'word, 1', length: 'len(word), 1', line: 'word, n' }
 const LINES = 4
@@ -34,13 +37,13 @@ function panelOf(box: Box, calls: number, narrow: boolean) {
 }
 type Panel = ReturnType<typeof panelOf>
 
-function layout({ width, height, narrow }: Room) {
+function panelsIn({ width, height, narrow }: Room) {
   const all = inset({ x: 0, y: 0, width, height }, narrow ? 8 : 16)
   const map = narrow ? { ...all, height: all.height * 0.46 } : { ...all, width: all.width * 0.5 }
   const reduce = narrow
     ? { ...all, y: all.y + all.height * 0.49, height: all.height * 0.51 }
     : { ...all, x: all.x + all.width * 0.64, width: all.width * 0.36 }
-  return { spots: new Map(), map: panelOf(map, LINES, narrow), reduce: panelOf(reduce, KEYS, narrow) }
+  return { map: panelOf(map, LINES, narrow), reduce: panelOf(reduce, KEYS, narrow) }
 }
 
 /** The pairs of each map. A worker stores them by reducer, and here they follow the words. */
@@ -65,47 +68,29 @@ export function Functions(props: LabProps<FlowView>) {
   const [commonest = ''] = greatest(groups, ([, pairs]) => pairs.length) ?? []
   const followed = map === 'length' ? `${blocks[0]?.words[0]?.length}` : commonest
   const keys = groups.map(([key]) => key)
+  const resultOf = (key: string) =>
+    finished && hasResults ? tallies.find(({ word }) => word === key)?.count : undefined
   return (
-    <Scene
-      {...props}
-      {...{ layout, least }}
-      label="The calls of map and reduce"
-      message={() => null}
-      under={(_, room) => <Indoors {...room} floor={room.height - 30} panels={0} />}
-    >
-      {(laid, { narrow }) => (
-        <>
-          {!narrow && hasGroups && <Shuffle from={laid.map} to={laid.reduce} {...{ outputs, keys, followed }} />}
-          <Code
-            panel={laid.map}
-            head="map(n, line): for each word,"
-            body={`emit(${hasProgram ? EMITS[map] : '?, ?'})`}
-          />
-          {[...blocks.entries()].map(([i, { text }]) => (
-            <MapCall
-              key={i}
-              box={laid.map.rows[i] as Box}
-              text={`${i + 1}\u2002${text}`}
-              pairs={outputs[i] ?? []}
-              size={laid.map.size}
-              followed={followed}
-            />
-          ))}
-          <Code panel={laid.reduce} head="reduce(key, values):" body={`return ${hasProgram ? reduce : '?'}(values)`} />
-          {hasGroups &&
-            groups.map(([key, pairs], i) => (
-              <ReduceCall
-                key={key}
-                box={laid.reduce.rows[i] as Box}
-                pairs={pairs}
-                size={laid.reduce.size + 1}
-                followed={followed}
-                result={finished && hasResults ? tallies.find(({ word }) => word === key)?.count : undefined}
-              />
+    <DiagramStage of={props} label="The calls of map and reduce" least={least}>
+      {(room) => {
+        const { map: from, reduce: to } = panelsIn(room)
+        return (
+          <>
+            <Indoors {...room} floor={room.height - 30} panels={0} />
+            {!room.narrow && hasGroups && <Shuffle {...{ from, to, outputs, keys, followed }} />}
+            <Code panel={from} head="map(n, line): for each word," body={`emit(${hasProgram ? EMITS[map] : '?, ?'})`} />
+            {[...blocks.entries()].map(([i, { text }]) => (
+              <MapCall key={i} panel={from} index={i} text={text} pairs={outputs[i] ?? []} followed={followed} />
             ))}
-        </>
-      )}
-    </Scene>
+            <Code panel={to} head="reduce(key, values):" body={`return ${hasProgram ? reduce : '?'}(values)`} />
+            {hasGroups &&
+              groups.map(([key, pairs], index) => (
+                <ReduceCall key={key} panel={to} {...{ index, pairs, followed }} result={resultOf(key)} />
+              ))}
+          </>
+        )
+      }}
+    </DiagramStage>
   )
 }
 
@@ -115,123 +100,92 @@ function Code({ panel: { box, code, size }, head, body }: { panel: Panel; head: 
     <>
       <Card {...box} rx={8} />
       <rect className="df-board" {...code} rx={8} />
-      <Label {...line} text={head} x={code.x + 14} y={code.y + code.height * 0.3} color="#f4f7f2" />
-      <Label {...line} text={body} x={code.x + 38} y={code.y + code.height * 0.69} color="#ffd970" weight={700} />
+      <Label {...line} text={head} x={code.x + 14} y={code.y + code.height * 0.3} color={CHALK} />
+      <Label {...line} text={body} x={code.x + 38} y={code.y + code.height * 0.69} color={BRIGHT_CHALK} weight={700} />
     </>
   )
 }
 
 interface CallProps {
-  box: Box
+  panel: Panel
+  /** Its row. */
+  index: number
   pairs: readonly Pair[]
-  size: number
   /** The key that stands out. */
   followed: string
 }
 
-function Pill({ box, text, size, isFollowed }: { box: Box; text: string; size: number; isFollowed: boolean }) {
-  return (
-    <>
-      <rect {...box} rx={box.height / 2} fill={isFollowed ? FOLLOWED : 'var(--blue-soft)'} />
-      <Label
-        {...{ text, size }}
-        {...middleOf(box)}
-        width={box.width - 2}
-        weight={600}
-        color={isFollowed ? 'var(--on-strong)' : undefined}
-      />
-    </>
-  )
+function Pill({ isFollowed, ...plate }: { box: Box; text: string; size: number; isFollowed: boolean }) {
+  const look = isFollowed ? { fill: FOLLOWED, color: 'var(--on-strong)' } : { fill: 'var(--blue-soft)' }
+  return <Plate {...plate} {...look} rx={plate.box.height / 2} weight={600} />
 }
 
-function MapCall({ box, text, pairs, size, followed }: CallProps & { text: string }) {
+function MapCall({ panel: { rows, size }, index, text, pairs, followed }: CallProps & { text: string }) {
+  const box = rows[index] as Box
   const { y } = middleOf(box)
   const height = Math.min(42, box.height - 5)
-  const cells = row({ x: box.x + box.width * 0.42, y: y - height / 2, width: box.width * 0.57, height }, WORDS)
+  const area = { x: box.x + box.width * 0.42, y: y - height / 2, width: box.width * 0.57, height }
+  const cells = row(area, WORDS).map((cell) => inset(cell, size > 15 ? 4 : 1, 0))
   return (
     <>
-      <Label {...{ text, y, size }} x={box.x + size / 2} anchor="start" width={box.width * 0.4} />
-      {[...cells.entries()].map(([i, cell]) => {
-        const pair = pairs[i]
-        const place = inset(cell, size > 15 ? 4 : 1, 0)
-        if (pair === undefined)
-          return pairs.length === 0 && <rect key={i} className="df-empty" {...place} rx={height / 2} />
-        return (
-          <Pill
-            key={i}
-            box={place}
-            text={`${pair.word}, ${pair.count}`}
-            size={size}
-            isFollowed={pair.word === followed}
-          />
-        )
+      <Label
+        text={`${index + 1}\u2002${text}`}
+        {...{ y, size }}
+        x={box.x + size / 2}
+        anchor="start"
+        width={box.width * 0.4}
+      />
+      {cells.map((cell, i) => {
+        const { word, count } = pairs[i] ?? {}
+        if (word === undefined)
+          return pairs.length === 0 && <rect key={cell.x} className="df-empty" {...cell} rx={height / 2} />
+        return <Pill key={cell.x} box={cell} text={`${word}, ${count}`} size={size} isFollowed={word === followed} />
       })}
     </>
   )
 }
 
-function ReduceCall({ box, pairs, result, size, followed }: CallProps & { result: number | undefined }) {
+function ReduceCall({ panel, index, pairs, result, followed }: CallProps & { result: number | undefined }) {
+  const box = panel.rows[index] as Box
+  const size = panel.size + 1
   const { word } = pairs[0] as Pair
   const { y } = middleOf(box)
   const isFollowed = word === followed
   const line = { y, anchor: 'start', size, weight: 700, color: isFollowed ? FOLLOWED : undefined } as const
   const side = Math.min(36, box.height - 4, (box.width * 0.54) / pairs.length - 3)
+  const cellOf = (i: number) => ({
+    x: box.x + box.width * 0.27 + i * (side + 3),
+    y: y - side / 2,
+    width: side,
+    height: side,
+  })
   return (
     <g data-word={word}>
       <Label {...line} text={word} x={box.x + 14} width={box.width * 0.22} />
       {[...pairs.entries()].map(([i, { count }]) => (
-        <Pill
-          key={i}
-          box={{ x: box.x + box.width * 0.27 + i * (side + 3), y: y - side / 2, width: side, height: side }}
-          text={`${count}`}
-          {...{ size, isFollowed }}
-        />
+        <Pill key={i} box={cellOf(i)} text={`${count}`} {...{ size, isFollowed }} />
       ))}
       {result !== undefined && <Label {...line} text={`→ ${result}`} x={box.x + box.width * 0.84} />}
     </g>
   )
 }
 
-function Shuffle({
-  from,
-  to,
-  outputs,
-  keys,
-  followed,
-}: {
-  followed: string
-  from: Panel
-  to: Panel
-  outputs: readonly (readonly Pair[])[]
-  keys: readonly string[]
-}) {
+type ShuffleProps = { from: Panel; to: Panel; outputs: readonly Pair[][]; keys: readonly string[]; followed: string }
+
+function Shuffle({ from, to, outputs, keys, followed }: ShuffleProps) {
   const left = from.box.x + from.box.width
   const right = to.box.x
+  const gap = { ...from.code, x: left + 5, width: right - left - 10 }
   return (
     <>
-      <Label
-        text={'shuffle:\ngroup by key'}
-        lines={2}
-        x={(left + right) / 2}
-        y={middleOf(from.code).y}
-        width={right - left - 10}
-        size={17}
-        weight={640}
-      />
+      <Label text={'shuffle:\ngroup by key'} lines={2} box={gap} size={17} weight={640} />
       {[...outputs.entries()].flatMap(([line, pairs]) =>
         [...pairs.entries()].map(([i, { word }]) => {
           const start = { x: left, y: middleOf(from.rows[line] as Box).y + (i - 1) * 8 }
           const end = { x: right, y: middleOf(to.rows[keys.indexOf(word)] as Box).y }
-          return (
-            <path
-              key={`${line} ${i}`}
-              className="df-way"
-              d={pathOf(curved(start, end))}
-              {...(word === followed
-                ? { stroke: FOLLOWED, style: { opacity: 0.9 } }
-                : { stroke: 'var(--blue)', style: { strokeWidth: 2 } })}
-            />
-          )
+          const look =
+            word === followed ? { color: FOLLOWED, width: 7, opacity: 0.9 } : { color: 'var(--blue)', opacity: 0.4 }
+          return <Stroke key={`${line} ${i}`} d={pathOf(curved(start, end))} {...look} />
         }),
       )}
     </>

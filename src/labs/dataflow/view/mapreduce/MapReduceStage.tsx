@@ -21,7 +21,7 @@ import { isWordCount } from '../../protocol/batch/functions.ts'
 import type { FlowView, MachineView, TaskView } from '../../view-model/view-types.ts'
 import { Ada, Robot } from '../parts/Cast.tsx'
 import { least, taskColor } from '../parts/layout.ts'
-import { Plank, Stilts } from '../parts/marks.tsx'
+import { Plank, Stilts, Way } from '../parts/marks.tsx'
 import { Paper } from '../parts/Paper.tsx'
 import { type Copy, type File, Shelf, Tray } from './Desk.tsx'
 import { type JobLayout, layout, layoutWithGaps } from './layout.ts'
@@ -36,6 +36,7 @@ const FEW_BLOCKS = 6
 export function MapReduceStage(props: LabProps<FlowView>) {
   const { view } = props
   const only = useShows('other-words') ? null : view.followed.word
+  const { word, task } = view.followed
   const hasTable = useShows('table', false)
   const under = (laid: JobLayout, room: Room) => (
     <>
@@ -51,7 +52,7 @@ export function MapReduceStage(props: LabProps<FlowView>) {
       {...{ least, under }}
       layout={useIsFreePlay() ? layoutWithGaps : layout}
       label="Workers map blocks of a text, and reducers add up the words"
-      message={(flight, laid) => lookOf(flight, laid as JobLayout, view, only)}
+      message={(flight, laid) => lookOf(flight, { view, layout: laid, only })}
     >
       {(laid, { narrow, height }) => (
         <>
@@ -59,25 +60,11 @@ export function MapReduceStage(props: LabProps<FlowView>) {
             <TaskTable box={laid.paper} maps={mapsOf(view)} />
           </StagePart>
           <StagePart name="input" usually={!hasTable}>
-            <Paper
-              box={laid.paper}
-              lines={view.page}
-              of={view.lines}
-              word={view.followed.word}
-              color={taskColor(view.followed.task)}
-            />
+            <Paper box={laid.paper} lines={view.page} of={view.lines} word={word} color={taskColor(task)} />
           </StagePart>
           <Workers view={view} layout={laid} only={only} />
           <StagePart name="reducers">
-            {reducerBoxes(laid, view).map((box, part) => (
-              <Reducer
-                key={box.x}
-                {...{ box, part }}
-                task={briefly(view.tasks.find((task) => task.stage === 'reduce' && task.part === part))}
-                tallies={view.tallies.filter(({ task, word }) => task === part && word === (only ?? word)).slice(0, 7)}
-                most={Math.max(...view.tallies.map(({ truth }) => truth))}
-              />
-            ))}
+            <Reducers view={view} layout={laid} only={only} />
             <HashRule view={view} layout={laid} only={only} />
           </StagePart>
           <StagePart name="crew">
@@ -111,15 +98,11 @@ function Field({ layout: { reducers, desks, main }, room }: { layout: JobLayout;
         </>
       )}
       {isEmpty &&
-        [...desks].map(([id, { plank }], i) => (
-          <Tree
-            key={id}
-            x={plank.x + plank.width * (i % 2 === 0 ? 0.4 : 0.62)}
-            y={horizon + reducers.height * (i % 2 === 0 ? 0.3 : 0.5)}
-            size={reducers.height / 105}
-            shape={i % 2 === 0 ? 'round' : 'slim'}
-          />
-        ))}
+        [...desks].map(([id, { plank }], i) => {
+          const [across, down, shape] = i % 2 === 0 ? ([0.4, 0.3, 'round'] as const) : ([0.62, 0.5, 'slim'] as const)
+          const foot = { x: plank.x + plank.width * across, y: horizon + reducers.height * down }
+          return <Tree key={id} {...foot} size={reducers.height / 105} shape={shape} />
+        })}
     </>
   )
 }
@@ -129,11 +112,19 @@ function remarkOf({ followed: { word, count }, finished }: FlowView): string {
   return finished ? `“${short}”: ${plural(count, 'time')}` : `How many “${short}”?`
 }
 
-const briefly = (task: TaskView | undefined) =>
-  task && { state: task.state, worker: task.worker, inputs: task.inputs, runs: task.runs, copies: task.copies }
 const mapsOf = ({ tasks }: FlowView) => tasks.filter(({ stage }) => stage === 'map')
 const reducerBoxes = ({ reducers }: JobLayout, view: FlowView): Box[] =>
   row(reducers, view.reducers, 400).map((box) => inset(box, box.width > 190 ? 10 : 2, 0))
+
+function Reducers({ view, layout: laid, only }: Drawn) {
+  const most = Math.max(...view.tallies.map(({ truth }) => truth))
+  return reducerBoxes(laid, view).map((box, part) => {
+    const task = view.tasks.find((one) => one.stage === 'reduce' && one.part === part)
+    const { state = 'waiting', worker = null, inputs = [], runs = 0, copies = [] } = task ?? {}
+    const tallies = view.tallies.filter((one) => one.task === part && one.word === (only ?? one.word)).slice(0, 7)
+    return <Reducer key={box.x} {...{ box, part, tallies, most, state, worker, inputs, runs, copies }} />
+  })
+}
 
 function Workers({ view, layout: { desks, main, headings }, only }: Drawn) {
   const maps = mapsOf(view)
@@ -142,6 +133,8 @@ function Workers({ view, layout: { desks, main, headings }, only }: Drawn) {
     return desk === undefined ? [] : [{ ...machine, ...desk, files: filesOf(machine, maps) }]
   })
   const hasSpares = workers.some((worker) => copiesOf(worker, view, maps).some(({ use }) => use === 'spare'))
+  const onShelves = hasSpares ? 'Yellow: copies that can be mapped again' : 'Input: each block is on three workers'
+  const isBusy = (files: readonly File[]) => files.some(({ state }) => state === 'running')
   const heading = (text: string, y: number) => (
     <Label text={text} x={main.x + 24} y={y} anchor="start" size={14} weight={600} />
   )
@@ -150,19 +143,11 @@ function Workers({ view, layout: { desks, main, headings }, only }: Drawn) {
       {workers.map(({ id, plank, robot, files }) => (
         <g key={id}>
           <Plank {...plank} />
-          <Robot
-            view={view}
-            id={id}
-            at={robot}
-            face={files.some(({ state }) => state === 'running') ? 'calling' : 'calm'}
-          />
+          <Robot view={view} id={id} at={robot} face={isBusy(files) ? 'calling' : 'calm'} />
         </g>
       ))}
       <StagePart name="shelves">
-        {heading(
-          hasSpares ? 'Yellow: copies that can be mapped again' : 'Input: each block is on three workers',
-          headings[0],
-        )}
+        {heading(onShelves, headings[0])}
         {workers.map((worker) => (
           <g key={worker.id} opacity={worker.status === 'down' ? 0.4 : 1}>
             <Shelf box={worker.shelf} copies={copiesOf(worker, view, maps)} />
@@ -212,17 +197,9 @@ function HashRule({ view, layout: laid, only }: Drawn) {
   const box = reducerBoxes(laid, view)[view.followed.task]
   if (only === null || box === undefined || view.tallies.some(({ word, count }) => word === only && count > 0))
     return null
-  return (
-    <Label
-      text={`hash(${only}) mod ${view.reducers} = ${view.followed.task}`}
-      x={box.x + box.width / 2}
-      y={box.y + box.height / 2 + 13}
-      width={box.width - 10}
-      lines={2}
-      size={box.width > 240 ? 19 : 15}
-      weight={700}
-    />
-  )
+  const text = `hash(${only}) mod ${view.reducers} = ${view.followed.task}`
+  const below = inset({ ...box, y: box.y + 13 }, 5)
+  return <Label text={text} box={below} lines={2} size={box.width > 240 ? 19 : 15} weight={700} />
 }
 
 /** The ways from each tray to each reducer. A way is dotted until the reducer has fetched its pairs. */
@@ -236,30 +213,15 @@ function Shuffle({ view, layout: laid, only }: Drawn) {
   return [...sources].flatMap((id) =>
     parts.map((part) => {
       const route = routeOf(laid, view, id, part)
-      const dots = hasFetched(view.tasks, part, id) ? undefined : '0 13'
-      return (
-        route && (
-          <path
-            key={`${id} ${part}`}
-            className="df-way"
-            strokeDasharray={dots}
-            d={pathOf(route)}
-            stroke={taskColor(part)}
-          />
-        )
-      )
+      const isDotted = !hasFetched(view.tasks, part, id)
+      return route && <Way key={`${id} ${part}`} d={pathOf(route)} color={taskColor(part)} isDotted={isDotted} />
     }),
   )
 }
 
 const QUIET = new Set(['Heartbeat', 'Run', 'Done', 'Kill', 'Pull', 'PullFailed', 'Written', 'Write'])
 
-function lookOf(
-  { type, facts, payload, from }: Flying,
-  laid: JobLayout,
-  view: FlowView,
-  only: string | null,
-): Look | null {
+function lookOf({ type, facts, payload, from }: Flying, { view, layout: laid, only }: Drawn): Look | null {
   const { stage, task: part, word } = factsOf({ facts })
   if (stage !== 'map' || part === undefined) return QUIET.has(type) ? null : { color: 'var(--dim)' }
   if (only !== null && word !== only) return null

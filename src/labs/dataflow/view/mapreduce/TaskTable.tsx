@@ -1,4 +1,4 @@
-import { type Box, Card, column, inset, Label, middleOf } from '../../../../ui/index.ts'
+import { type Box, Card, column, inset, Label, middleOf, Plate } from '../../../../ui/index.ts'
 import type { TaskView } from '../../view-model/view-types.ts'
 
 const ROWS = 4
@@ -15,11 +15,8 @@ export function TaskTable({ box, maps }: { box: Box; maps: readonly TaskView[] }
       <Label {...line(0)} text="The master’s table" weight={700} />
       {maps.slice(0, ROWS).map(({ part, listed, worker, lostOn }, i) => (
         <g key={part}>
-          {lostOn !== null && <rect className="df-current" {...inset(cells[i + 1] as Box, 0, 1)} rx={6} />}
-          <Label
-            {...line(i + 1)}
-            text={`map ${part + 1}: ${listed === 'waiting' ? listed : `${listed} on ${worker}`}`}
-          />
+          {lostOn !== null && <Plate box={inset(cells[i + 1] as Box, 0, 1)} rx={6} fill="var(--gold-soft)" />}
+          <Label {...line(i + 1)} text={`map ${part + 1}: ${listed}${listed === 'waiting' ? '' : ` on ${worker}`}`} />
         </g>
       ))}
     </>

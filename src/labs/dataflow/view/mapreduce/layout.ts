@@ -55,12 +55,8 @@ export function layout(room: Room, processes: readonly Standing[]): JobLayout {
     const shelf = isStacked
       ? { x, y: top + size * 1.26, width: inner, height: deskHeight - size * 1.26 }
       : { x: x + size + 8, y: top + 4, width: inner - size - 8, height: deskHeight - 4 }
-    desks.set(id, {
-      robot,
-      shelf,
-      plank: { x, y: ground, width: inner, height: 7 },
-      tray: { x, width: inner, ...tray },
-    })
+    const plank = { x, y: ground, width: inner, height: 7 }
+    desks.set(id, { robot, shelf, plank, tray: { ...plank, ...tray } })
   }
   const headings = [main.y + 9, ground + 19] as const
   const area = { x: 0, y: 0, width: room.width, height: tray.y + tray.height + 36 }

@@ -5,12 +5,12 @@ import {
   type Face,
   Label,
   Machine,
-  memoByValue,
   Person,
   type Point,
   Server,
   type Speech,
   SpeechBubble,
+  type Spot,
   useIsFreePlay,
   useScene,
   useSpeeches,
@@ -20,8 +20,6 @@ import { describe } from '../describe.ts'
 
 /** A smaller robot has no room for its name. */
 const NAMED = 30
-
-const Figure = memoByValue(Machine)
 
 interface RobotProps {
   view: FlowView
@@ -43,32 +41,21 @@ export function Robot({ view, id, at, color = 'var(--blue)', face = 'calm', titl
   const { isKilled, timeout } = machine
   const size = 2 * spot.r
   const label = describe(view, id)
+  const text = size < NAMED ? '' : id === 'l1' ? 'log' : id
+  const clock = { x: Math.max(spot.r * 0.8, 25) * (view.system === 'lambda' ? -1 : 1), y: spot.r * 0.55 }
   return (
     <Server {...{ id, label, spot }}>
-      <Figure
-        {...{ size, color }}
-        face={isKilled ? 'asleep' : face}
-        text={size < NAMED ? '' : id === 'l1' ? 'log' : id}
-        {...(id === 'm1' && { crowned: true })}
-      />
-      {isFreePlay && (
-        <Countdown
-          timer={timeout ?? undefined}
-          x={Math.max(spot.r * 0.8, 25) * (view.system === 'lambda' ? -1 : 1)}
-          y={spot.r * 0.55}
-        />
-      )}
+      <Machine {...{ size, color, text }} face={isKilled ? 'asleep' : face} {...(id === 'm1' && { crowned: true })} />
+      {isFreePlay && <Countdown timer={timeout ?? undefined} {...clock} />}
       {title !== undefined && <Label text={title} y={spot.r + 14} size={14} color="var(--dim)" />}
     </Server>
   )
 }
 
+type AdaProps = Pick<BubbleProps, 'side'> & { idle?: string | undefined; brief?: string }
+
 /** The client, with her latest answer, or with `brief` in its place. Without one, she says `idle`. */
-export function Ada({
-  side = 'above',
-  idle,
-  brief,
-}: Pick<BubbleProps, 'side'> & Partial<Record<'idle' | 'brief', string | undefined>>) {
+export function Ada({ side = 'above', idle, brief }: AdaProps) {
   const { layout, room } = useScene()
   const speech = useSpeeches().speechOf({ id: 'c1' })
   const plain = speech === null ? idle && (brief ?? idle) : brief
@@ -77,30 +64,20 @@ export function Ada({
   if (spot === undefined || !('height' in spot)) return null
   const { x, y, width, height } = spot
   const beside = { x: x + (side === 'left' ? -width : width) / 2, y: y - height / 4 }
+  const to = side === 'above' ? { x, y: y - height / 2 } : beside
+  const within = { x: 12, y: 4, width: room.width - 24, height: room.height - 8 }
   return (
     <>
       <Server id="c1" status="up" label={`${who('c1')}, client`}>
         <Person who="c1" y={height / 2} size={height} mood={speech?.mood ?? 'calm'} />
         <Label text={who('c1')} y={height / 2 + 14} size={14} weight={640} />
       </Server>
-      {said && (
-        <SpeechBubble
-          speech={said}
-          to={side === 'above' ? { x, y: y - height / 2 } : beside}
-          side={side}
-          size={14}
-          maxWidth={260}
-          within={{ x: 12, y: 4, width: room.width - 24, height: room.height - 8 }}
-        />
-      )}
+      {said && <SpeechBubble speech={said} {...{ to, side, within }} size={14} maxWidth={260} />}
     </>
   )
 }
 
 /** The spot of a person of this height who stands on `ground`. */
-export const standing = (x: number, ground: number, height: number) => ({
-  x,
-  y: ground - height / 2,
-  width: height / 2,
-  height,
-})
+export function standing(x: number, ground: number, height: number): Spot {
+  return { x, y: ground - height / 2, width: height / 2, height }
+}

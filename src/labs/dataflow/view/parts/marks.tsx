@@ -1,4 +1,4 @@
-import { type Box, Label, pillWidth, type Point } from '../../../../ui/index.ts'
+import { type Box, Card, middleOf, Plate, type Point, Stroke } from '../../../../ui/index.ts'
 import type { Tally } from '../../view-model/view-types.ts'
 
 /** What each of a count's tokens is. A count that is still growing has no missing ones. */
@@ -8,47 +8,32 @@ export function tokensOf({ count, truth }: Pick<Tally, 'count' | 'truth'>, isFin
   )
 }
 
-/** A count as tokens in a row. They shrink to fit, and many merge into a bar. `most` sets the scale. */
-export function Tokens(props: {
+interface TokensProps {
   tally: Pick<Tally, 'count' | 'truth'>
   box: Box
   color: string
   most: number
   isFinal: boolean
-}) {
-  const { tally, box, color, most, isFinal } = props
+}
+
+/** A count as tokens in a row. They shrink to fit, and many merge into a bar. `most` sets the scale. */
+export function Tokens({ tally, box, color, most, isFinal }: TokensProps) {
+  const { count, truth } = tally
   const pitch = Math.min(box.height + 4, box.width / Math.max(1, most))
-  const { x, y, height } = box
-  const right = Math.min(tally.count, tally.truth)
+  const right = Math.min(count, truth)
+  const rest = { ...box, x: box.x + pitch * right, width: Math.max(3, pitch * Math.abs(count - truth)) }
+  const circleAt = (i: number) => ({ cx: box.x + (i + 0.5) * pitch, cy: middleOf(box).y, r: pitch / 2 - 2 })
   if (pitch < 13)
     return (
       <g style={{ color }}>
-        <rect className="df-token" data-is="counted" {...{ x, y, height }} width={pitch * right} rx={3} />
-        {(tally.count > right || (isFinal && tally.truth > right)) && (
-          <rect
-            className="df-token"
-            data-is={tally.count > right ? 'extra' : 'missing'}
-            {...{ y, height }}
-            x={x + pitch * right}
-            width={Math.max(3, pitch * Math.abs(tally.count - tally.truth))}
-          />
-        )}
+        <rect className="df-token" data-is="counted" {...box} width={pitch * right} rx={3} />
+        {count > right && <rect className="df-token" data-is="extra" {...rest} />}
+        {isFinal && truth > right && <rect className="df-token" data-is="missing" {...rest} />}
       </g>
     )
-  return (
-    <g style={{ color }}>
-      {[...tokensOf(tally, isFinal).entries()].map(([i, is]) => (
-        <circle
-          key={i}
-          className="df-token"
-          data-is={is}
-          cx={x + (i + 0.5) * pitch}
-          cy={y + height / 2}
-          r={pitch / 2 - 2}
-        />
-      ))}
-    </g>
-  )
+  return [...tokensOf(tally, isFinal).entries()].map(([i, is]) => (
+    <circle key={i} className="df-token" data-is={is} {...circleAt(i)} style={{ color }} />
+  ))
 }
 
 /** A count in words. A wrong one names the true one. */
@@ -57,28 +42,51 @@ export function verdictOf({ count, truth }: Pick<Tally, 'count' | 'truth'>, isFi
   return { text: isFinal ? `${count} ✓` : `${count}`, color: undefined }
 }
 
+/** The look of a plate for something that is lost. */
+export const LOST = { fill: 'var(--fault-soft)', stroke: 'var(--fault)', dashed: true, color: 'var(--fault)' }
+
+/** The colours of writing on a board, and of writing that stands out. */
+export const CHALK = '#f4f7f2'
+export const BRIGHT_CHALK = '#ffd970'
+
 /** A word that was lost on its way. */
 export function LostWord({ word, at }: { word: string; at: Point }) {
-  const text = `✕ ${word.slice(0, 12)}`
-  const width = pillWidth(text, 15)
   return (
-    <g data-lost-word={word} transform={`translate(${at.x} ${at.y})`}>
-      <rect className="df-lost" x={-width / 2} y={-15} width={width} height={30} rx={15} />
-      <Label text={text} weight={640} color="var(--fault)" />
+    <g data-lost-word={word}>
+      <Plate {...at} {...LOST} text={`✕ ${word.slice(0, 12)}`} height={30} rx={15} />
     </g>
   )
 }
 
+/** A card whose top has a colour, for a title. */
+export function HeadedCard({ box, head, rx, color }: { box: Box; head: number; rx: number; color: string }) {
+  const { x, y, width } = box
+  return (
+    <>
+      <Card {...box} rx={rx} />
+      <path
+        d={`M${x} ${y + head}V${y + rx}q0 ${-rx} ${rx} ${-rx}h${width - 2 * rx}q${rx} 0 ${rx} ${rx}V${y + head}z`}
+        fill={color}
+      />
+    </>
+  )
+}
+
+type WayProps = { d: string; color: string; isThin?: boolean; isCut?: boolean; isDotted?: boolean }
+
+/** The way that data takes. */
+export function Way({ d, color, isThin, isCut, isDotted }: WayProps) {
+  if (isCut) return <Stroke d={d} color="var(--fault)" dash="3 7" opacity={0.8} />
+  return <Stroke {...{ d, color }} width={isThin ? 2 : 7} dash={isDotted && '0 13'} opacity={0.4} />
+}
+
 /** Two posts that carry a plank. */
-export const Stilts = ({ x, y, width, ground }: Point & { width: number; ground: number }) => (
-  <path
-    className="df-wood"
-    opacity={0.55}
-    d={[x + 4, x + width - 10].map((left) => `M${left} ${y}h6V${ground}h-6z`).join('')}
-  />
-)
+export function Stilts({ x, y, width, ground }: Point & { width: number; ground: number }) {
+  const posts = [x + 4, x + width - 10].map((left) => `M${left} ${y}h6V${ground}h-6z`)
+  return <path d={posts.join('')} fill="var(--scene-wood)" opacity={0.55} />
+}
 
 /** A wooden board. */
 export const Plank = ({ x, y, width }: Point & { width: number }) => (
-  <rect className="df-wood" {...{ x, y, width }} height={7} rx={3} />
+  <rect fill="var(--scene-wood)" {...{ x, y, width }} height={7} rx={3} />
 )

@@ -2,33 +2,20 @@ import { Label, middleOf } from '../../../../ui/index.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { partitionsOf } from './partitions.ts'
 import { followsShuffle, type SparkLayout, type Step } from './layout.ts'
+import { BRIGHT_CHALK, CHALK } from '../parts/marks.tsx'
 
-const CODE: Record<Step, string> = {
-  lines: 'lines = textFile("text")',
-  words: 'words = lines.flatMap(split)',
-  map: 'pairs = words.map(w => (w, 1))',
-  half: 'a, b = the pairs of each half',
-  reduce: 'sums = pairs.reduceByKey(sum)',
-  sort: 'sums = sums.sortBy(count)',
-  deal: 'sums = pairs.reduceByKey(sum)',
-  gather: 'sums = sums.repartition(3)',
-  join: 'sums = a.join(b)',
-  count: 'words.count()',
-  result: 'sums.collect()',
-}
-
-const MEANING: Record<Step, string> = {
-  lines: 'Read the text from HDFS',
-  words: 'Split it into words',
-  map: 'Pair each word with 1',
-  half: 'Pair each word with 1',
-  reduce: 'Add up the pairs',
-  sort: 'Sort the sums',
-  deal: 'Add up the pairs',
-  gather: 'Deal the sums out again',
-  join: 'Join the two halves',
-  count: 'Count the words',
-  result: 'Fetch the result',
+const LINES: Record<Step, { code: string; meaning: string }> = {
+  lines: { code: 'lines = textFile("text")', meaning: 'Read the text from HDFS' },
+  words: { code: 'words = lines.flatMap(split)', meaning: 'Split it into words' },
+  map: { code: 'pairs = words.map(w => (w, 1))', meaning: 'Pair each word with 1' },
+  half: { code: 'a, b = the pairs of each half', meaning: 'Pair each word with 1' },
+  reduce: { code: 'sums = pairs.reduceByKey(sum)', meaning: 'Add up the pairs' },
+  sort: { code: 'sums = sums.sortBy(count)', meaning: 'Sort the sums' },
+  deal: { code: 'sums = pairs.reduceByKey(sum)', meaning: 'Add up the pairs' },
+  gather: { code: 'sums = sums.repartition(3)', meaning: 'Deal the sums out again' },
+  join: { code: 'sums = a.join(b)', meaning: 'Join the two halves' },
+  count: { code: 'words.count()', meaning: 'Count the words' },
+  result: { code: 'sums.collect()', meaning: 'Fetch the result' },
 }
 
 /** Each line of the program, under its meaning if there is room. */
@@ -39,25 +26,19 @@ export function Code({ view, layout: { rows, program } }: { view: FlowView; layo
     const { y } = middleOf(code)
     const hasMeaning = code.height > 29
     const line = { x: code.x, anchor: 'start' } as const
-    const chalk = program ? (isNeeded(step) ? '#ffd970' : '#f4f7f2') : undefined
+    const chalk = program ? (isNeeded(step) ? BRIGHT_CHALK : CHALK) : undefined
+    const font = { className: program ? 'mono' : 'mono df-halo', size: code.width > 280 ? 14 : 13, weight: 500 }
+    const look = hasMeaning ? { y: y + 13, color: program ? '#c3dbd0' : 'var(--dim)' } : { y, color: chalk }
     return (
       <g key={step}>
-        {hasMeaning && <Label text={MEANING[step]} {...line} y={y - 7} size={17} weight={640} color={chalk} />}
-        <Label
-          className={program ? 'mono' : 'mono df-halo'}
-          text={codeOf(step, view)}
-          {...line}
-          y={hasMeaning ? y + 13 : y}
-          size={code.width > 280 ? 14 : 13}
-          weight={500}
-          color={hasMeaning ? (program ? '#c3dbd0' : 'var(--dim)') : chalk}
-        />
+        {hasMeaning && <Label text={LINES[step].meaning} {...line} y={y - 7} size={17} weight={640} color={chalk} />}
+        <Label text={codeOf(step, view)} {...line} {...font} {...look} />
       </g>
     )
   })
 }
 
 function codeOf(step: Step, { cache, job }: FlowView): string {
-  if (step === 'result' && job?.program === 'count') return CODE.count
-  return step === 'words' && cache ? 'words = lines.flatMap(…).cache' : CODE[step]
+  if (step === 'result' && job?.program === 'count') return LINES.count.code
+  return step === 'words' && cache ? 'words = lines.flatMap(…).cache' : LINES[step].code
 }

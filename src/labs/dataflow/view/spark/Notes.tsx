@@ -1,8 +1,11 @@
-import { type Box, Label, StagePart, textWidth, useIsFreePlay } from '../../../../ui/index.ts'
+import { type Box, Label, Plate, StagePart, textWidth, useIsFreePlay } from '../../../../ui/index.ts'
 import { taskName } from '../../narration/story.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { firstTasks, isRedone, workerColor } from './partitions.ts'
 import { cellsOf, followsShuffle, type SparkLayout } from './layout.ts'
+import { BRIGHT_CHALK } from '../parts/marks.tsx'
+
+const SCORE = { height: 26, rx: 13, fill: 'var(--gold-soft)', weight: 700 }
 
 /** Where each column was computed, and how much of that this job did. */
 export function Notes({ view, layout: { rows, notes, program } }: { view: FlowView; layout: SparkLayout }) {
@@ -34,17 +37,7 @@ export function Notes({ view, layout: { rows, notes, program } }: { view: FlowVi
         ))}
       <StagePart name="score">
         {isLater && tasks.every(({ state }) => state !== 'lost') && shuffle && program && (
-          <g data-score>
-            <rect
-              className="df-current"
-              x={26}
-              y={shuffle.y - 33}
-              width={textWidth(score, 15, 700) + 20}
-              height={26}
-              rx={13}
-            />
-            <Label text={score} x={36} y={shuffle.y - 20} anchor="start" weight={700} />
-          </g>
+          <Plate text={score} x={36 + textWidth(score, 15, 700) / 2} y={shuffle.y - 20} {...SCORE} />
         )}
       </StagePart>
     </>
@@ -53,7 +46,7 @@ export function Notes({ view, layout: { rows, notes, program } }: { view: FlowVi
 
 /** The line in the program at which a stage ends. */
 function StageBorder({ board: { x, width }, y, stage }: { board: Box; y: number; stage: number }) {
-  const words = { y, weight: 700, color: '#ffd970' }
+  const words = { y, weight: 700, color: BRIGHT_CHALK }
   return (
     <>
       <Label {...words} text={`↑ stage ${stage}`} x={x + 14} anchor="start" />
@@ -65,27 +58,14 @@ function StageBorder({ board: { x, width }, y, stage }: { board: Box; y: number;
 
 const FATES = { lost: 'was on', redone: 'redone on', reused: 'reused from', on: 'on' }
 
-function Note({
-  fate,
-  worker,
-  name,
-  box: { x, width },
-  y,
-}: {
-  fate: keyof typeof FATES
-  worker: string
-  name: string | null
-  box: Box
-  y: number
-}) {
+type NoteProps = { fate: keyof typeof FATES; worker: string; name: string | null; box: Box; y: number }
+
+function Note({ fate, worker, name, box: { x, width }, y }: NoteProps) {
   const isAgain = fate === 'redone'
   const named = name === null ? [] : [`${name} ${FATES[fate]} ${worker}`, `${name}: ${worker}`]
+  const sign = isAgain ? '↻' : ''
   const text =
-    width < 70
-      ? isAgain
-        ? '↻'
-        : ''
-      : [...named, `${FATES[fate]} ${worker}`, `${fate === 'lost' ? 'was' : fate} ${worker}`, isAgain ? '↻' : '']
+    width < 70 ? sign : [...named, `${FATES[fate]} ${worker}`, `${fate === 'lost' ? 'was' : fate} ${worker}`, sign]
   const color = fate === 'lost' ? 'var(--fault)' : isAgain ? 'var(--on-strong)' : workerColor(worker)
   return (
     <>

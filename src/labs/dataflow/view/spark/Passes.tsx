@@ -8,6 +8,7 @@ import {
   Label,
   type LabProps,
   middleOf,
+  Plate,
   type Room,
   row,
   Scene,
@@ -16,6 +17,7 @@ import {
 import type { FlowView, Pass } from '../../view-model/view-types.ts'
 import { Robot } from '../parts/Cast.tsx'
 import { least, workersIn } from '../parts/layout.ts'
+import { BRIGHT_CHALK, CHALK } from '../parts/marks.tsx'
 
 const DISK = 'var(--blue)'
 const MEMORY = 'var(--green)'
@@ -72,17 +74,13 @@ export function Passes(props: LabProps<FlowView>) {
 function Code({ view: { cache, job }, box, narrow }: { view: FlowView; box: Box; narrow: boolean }) {
   const [first, second] = (narrow ? column : row)(inset(box, 4), 2) as [Box, Box]
   const line = { className: 'mono', size: narrow ? 14 : box.width > 900 ? 19 : 16 }
+  const words = `words = lines.flatMap(split)${cache ? '.cache' : ''}`
   const action = (job?.program ?? 'count') === 'count' ? 'words.count()' : 'sums.collect()'
   return (
     <>
       <rect className="df-board" {...box} rx={8} />
-      <Label
-        {...line}
-        {...middleOf(first)}
-        text={`words = lines.flatMap(split)${cache ? '.cache' : ''}`}
-        color={cache ? '#ffd970' : '#f4f7f2'}
-      />
-      <Label {...line} {...middleOf(second)} text={`each pass: ${action}`} color="#f4f7f2" />
+      <Label {...line} {...middleOf(first)} text={words} color={cache ? BRIGHT_CHALK : CHALK} />
+      <Label {...line} {...middleOf(second)} text={`each pass: ${action}`} color={CHALK} />
     </>
   )
 }
@@ -91,19 +89,13 @@ function Worker({ view, id, box }: Lane & { view: FlowView }) {
   const { cached = [], status } = view.machines.find((one) => one.id === id) ?? {}
   const tray = inset(box, 0, box.height * 0.16)
   const isLost = status === 'down'
+  const empty = isLost ? { text: '✕ lost', color: 'var(--fault)' } : { text: 'none', color: 'var(--dim)' }
   const cells = row(inset(tray, 4), cached.length, 64)
   return (
     <>
       <Robot view={view} id={id} />
       <rect className={isLost ? 'df-lost' : 'df-jar'} {...tray} rx={8} />
-      {cached.length === 0 && (
-        <Label
-          text={isLost ? '✕ lost' : 'none'}
-          {...middleOf(tray)}
-          size={16}
-          color={isLost ? 'var(--fault)' : 'var(--dim)'}
-        />
-      )}
+      {cached.length === 0 && <Label {...empty} {...middleOf(tray)} size={16} />}
       {cached.map((part, i) => (
         <Tile key={part} box={inset(cells[i] as Box, 2)} color={MEMORY} text={[`${part + 1}`]} />
       ))}
@@ -112,36 +104,17 @@ function Worker({ view, id, box }: Lane & { view: FlowView }) {
 }
 
 function Tile({ box, color, text }: { box: Box; color: string; text: readonly string[] }) {
-  return (
-    <>
-      <rect {...box} rx={5} fill={color} />
-      {box.height > 15 && box.width > 15 && (
-        <Label
-          text={text}
-          {...middleOf(box)}
-          width={box.width - 4}
-          size={box.height > 26 ? 18 : 14}
-          weight={640}
-          color="var(--on-strong)"
-        />
-      )}
-    </>
-  )
+  const words = box.height > 15 && box.width > 15 ? text : ''
+  return <Plate box={box} rx={5} fill={color} text={words} size={box.height > 26 ? 18 : 14} color="var(--on-strong)" />
 }
 
 function PassCard({ pass, box, lanes, longest }: { pass: Pass; box: Box; lanes: readonly Lane[]; longest: number }) {
   const { x, width } = inset(box, box.width * 0.04, 0)
+  const title = `Pass ${pass.id}: ${(pass.age / seconds(1)).toFixed(1)} s`
   return (
-    <g data-pass={pass.id}>
+    <g>
       <Card {...box} rx={12} />
-      <Label
-        text={`Pass ${pass.id}: ${(pass.age / seconds(1)).toFixed(1)} s`}
-        {...{ x, width }}
-        y={box.y + 18}
-        anchor="start"
-        size={20}
-        weight={700}
-      />
+      <Label text={title} {...{ x, width }} y={box.y + 18} anchor="start" size={20} weight={700} />
       <path d={lanes.map((lane) => `M${x} ${lane.box.y}h${width}`).join('')} stroke="var(--line)" />
       {lanes.flatMap((lane) => {
         const reads = pass.reads.filter(({ worker }) => worker === lane.id)
@@ -151,19 +124,12 @@ function PassCard({ pass, box, lanes, longest }: { pass: Pass; box: Box; lanes: 
           const name = `${part + 1}`
           const isCached = from === 'memory'
           const text = from === null || isCached ? [name] : [`partition ${name} from disk`, `${name} from disk`, name]
+          const rest = { ...bar, x: x + bar.width + 6, width: width - bar.width - 6 }
           return (
             <g key={part}>
               <Tile box={bar} color={from === null ? 'var(--dim)' : isCached ? MEMORY : DISK} text={text} />
               {isCached && bar.height > 15 && (
-                <Label
-                  text={['from memory', 'memory']}
-                  x={x + bar.width + 6}
-                  y={middleOf(bar).y}
-                  anchor="start"
-                  width={width - bar.width - 6}
-                  size={17}
-                  color={MEMORY}
-                />
+                <Label text={['from memory', 'memory']} box={rest} anchor="start" size={17} color={MEMORY} />
               )}
             </g>
           )

@@ -1,4 +1,15 @@
-import { type Box, Card, curved, inset, Label, memoByValue, middleOf, pathOf, row } from '../../../../ui/index.ts'
+import {
+  type Box,
+  Card,
+  curved,
+  inset,
+  Label,
+  memoByValue,
+  middleOf,
+  pathOf,
+  row,
+  Stroke,
+} from '../../../../ui/index.ts'
 import { taskName } from '../../narration/story.ts'
 import type { Stage } from '../../protocol/messages.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
@@ -13,29 +24,27 @@ const REMEDY: Partial<Record<Step, string>> = { words: 'split again', map: 'pair
 /** A further copy of a block lies behind it. */
 const COPY = { stroke: 'var(--dim)', strokeWidth: 1.2 }
 
-export const Row = memoByValue(function Row({
-  step,
-  box,
-  partitions,
-  hasNames,
-}: {
+interface RowProps {
   step: Step
   box: Box
   partitions: readonly Partition[]
   /** Whether the boxes after a shuffle begin with their task's name. */
   hasNames: boolean
-}) {
+}
+
+const INKS: Partial<Record<Partition['state'], { color: string; weight?: number }>> = {
+  lost: { color: 'var(--fault)', weight: 640 },
+  waiting: { color: 'var(--dim)' },
+}
+
+export const Row = memoByValue(function Row({ step, box, partitions, hasNames }: RowProps) {
   return cellsOf(box, partitions.length).map((cell, part) => {
     const { state, worker, isAgain, text, copies = 0 } = partitions[part] as Partition
     const isRoomy = cell.width > 70
-    const words: readonly string[] =
-      state === 'lost'
-        ? [cell.width > 190 && step in REMEDY ? `✕ lost: ${REMEDY[step]}` : isRoomy ? '✕ lost' : '✕']
-        : isRoomy
-          ? text
-          : state === 'stored'
-            ? text.slice(-1)
-            : [worker ?? '']
+    const loss = cell.width > 190 && step in REMEDY ? `✕ lost: ${REMEDY[step]}` : isRoomy ? '✕ lost' : '✕'
+    const brief = state === 'stored' ? text.slice(-1) : [worker ?? '']
+    const words = state === 'lost' ? [loss] : isRoomy ? text : brief
+    const place = { box: inset(cell, isRoomy ? 3 : 0), size: isRoomy ? 16 : 14, lines: cell.height > 32 ? 2 : 1 }
     const name = hasNames && isRoomy && followsShuffle(step) && taskName({ stage: step as Stage, part })
     const named = name ? [...words.map((one) => `${name}: ${one}`), state === 'lost' ? `✕ ${name}` : name] : words
     return (
@@ -53,30 +62,18 @@ export const Row = memoByValue(function Row({
           <rect key={by} {...cell} x={cell.x + by} y={cell.y + by / 2} rx={8} style={COPY} />
         ))}
         <rect {...cell} rx={Math.min(8, cell.width / 4)} />
-        {cell.width > 23 && cell.height > 14 && (
-          <Label
-            text={named}
-            {...middleOf(cell)}
-            size={isRoomy ? 16 : 14}
-            width={cell.width - (isRoomy ? 6 : 0)}
-            lines={cell.height > 32 ? 2 : 1}
-            weight={state === 'lost' ? 640 : 400}
-            color={state === 'lost' ? 'var(--fault)' : state === 'waiting' ? 'var(--dim)' : undefined}
-          />
-        )}
+        {cell.width > 23 && cell.height > 14 && <Label text={named} {...place} {...INKS[state]} />}
       </g>
     )
   })
 })
 
+type StatesRow = { step: Step; box: Box; states: readonly string[] }
+
 /** What each partition is made from. A lost one's arrows point back, towards its block. */
-export const Lineage = memoByValue(function Lineage({
-  rows,
-}: {
-  rows: readonly { step: Step; box: Box; states: readonly string[] }[]
-}) {
+export const Lineage = memoByValue(function Lineage({ rows }: { rows: readonly StatesRow[] }) {
   return rows.slice(1, -1).flatMap(({ step, box, states }, i) => {
-    const { box: above, states: parents } = rows[i] as (typeof rows)[number]
+    const { box: above, states: parents } = rows[i] as StatesRow
     const from = above.y + above.height
     const to = box.y
     const sources = cellsOf(above, parents.length).map((cell) => middleOf(cell).x)
@@ -88,15 +85,8 @@ export const Lineage = memoByValue(function Lineage({
       const d = followsShuffle(step)
         ? sources.map((source) => pathOf(curved({ x: source, y: from }, { x, y: to }, 'y'), 0, 1, 10)).join('')
         : `M${x} ${from}V${to}${tip}`
-      return (
-        <path
-          key={`${step} ${x}`}
-          className="df-lineage"
-          data-lost={isLost || undefined}
-          data-wide={followsShuffle(step) || undefined}
-          d={d}
-        />
-      )
+      const look = isLost ? { color: 'var(--fault)', width: 3 } : { color: 'var(--field)' }
+      return <Stroke key={`${step} ${x}`} d={d} {...look} opacity={followsShuffle(step) ? 0.55 : 1} />
     })
   })
 })
@@ -120,17 +110,10 @@ export function Result({ view: { job, tallies, total, tasks }, box }: { view: Fl
       {row(box, shown.length).map((cell, i) => {
         const tally = shown[i] as (typeof shown)[number]
         const { text, color } = verdictOf(tally, true)
+        const wordings = [`${tally.word} ${text}`, `${tally.word.slice(0, 6)}… ${tally.count}`]
+        const data = { 'data-word': tally.word }
         return (
-          <Label
-            key={tally.word}
-            data={{ 'data-word': tally.word }}
-            text={[`${tally.word} ${text}`, `${tally.word.slice(0, 6)}… ${tally.count}`]}
-            {...middleOf(cell)}
-            size={17}
-            width={cell.width - 10}
-            weight={640}
-            color={color}
-          />
+          <Label key={tally.word} text={wordings} box={inset(cell, 5)} size={17} weight={640} {...{ color, data }} />
         )
       })}
     </>

@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import type { Flying } from '../../../../kit/index.ts'
 import {
   type Box,
@@ -9,8 +8,8 @@ import {
   type Room,
   Scene,
   StagePart,
-  type Standing,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
@@ -18,7 +17,7 @@ import { Ada, Robot } from '../parts/Cast.tsx'
 import { least } from '../parts/layout.ts'
 import { Dependency, Handovers, Trails, Yard } from './Yard.tsx'
 import { firstTasks, isRedone, keptOf, partitionsOf, workerColor } from './partitions.ts'
-import { cellsOf, layoutOf, type SparkLayout } from './layout.ts'
+import { cellsOf, layoutOf, type SparkLayout, type Step } from './layout.ts'
 import { factsOf } from '../../view-model/message-facts.ts'
 import { Code } from './Code.tsx'
 import { Notes } from './Notes.tsx'
@@ -29,22 +28,14 @@ export function SparkStage(props: LabProps<FlowView>) {
   const program = view.job?.program ?? 'collect'
   const contentsOf = useShows('passed') ? partitionsOf : keptOf
   const isFreePlay = useIsFreePlay()
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) => layoutOf(program, room, all, isFreePlay),
-    [program, isFreePlay],
-  )
+  const layout = useLayout(layoutOf, program, isFreePlay)
+  const statesOf = (step: Step) => partitionsOf(view, step).map(({ state }) => state)
   const under = (laid: SparkLayout, room: Room) => (
     <>
       <Yard view={view} layout={laid} room={room} />
       <Handovers view={view} layout={laid} />
       <Dependency view={view} layout={laid} />
-      <Lineage
-        rows={laid.rows.map(({ step, box }) => ({
-          step,
-          box,
-          states: partitionsOf(view, step).map(({ state }) => state),
-        }))}
-      />
+      <Lineage rows={laid.rows.map(({ step, box }) => ({ step, box, states: statesOf(step) }))} />
     </>
   )
   return (
@@ -52,7 +43,7 @@ export function SparkStage(props: LabProps<FlowView>) {
       {...props}
       {...{ layout, least, under }}
       label="A Spark program and its partitions"
-      message={(flight, laid) => lookOf(flight, laid as SparkLayout, view)}
+      message={(flight, laid) => lookOf(flight, laid, view)}
     >
       {(laid, { narrow }) => (
         <>

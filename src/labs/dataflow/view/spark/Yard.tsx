@@ -3,11 +3,12 @@ import {
   Cloud,
   curved,
   inset,
-  Label,
   middleOf,
   Outdoors,
   pathOf,
   type Room,
+  Stroke,
+  Tag,
   Tree,
   useShows,
 } from '../../../../ui/index.ts'
@@ -50,19 +51,9 @@ export function Yard({ view, layout, room }: Drawn & { room: Room }) {
       {!narrow &&
         columnsOf({ view, layout }).map(({ task: { part, worker, state }, box }) => {
           const edge = Math.min(5, box.width * 0.03)
-          return (
-            <rect
-              key={part}
-              x={box.x - edge}
-              y={ground + 3}
-              width={box.width + 2 * edge}
-              height={box.y + box.height + 2 - ground}
-              rx={8}
-              fill={
-                state === 'lost' ? 'var(--fault-soft)' : `color-mix(in srgb, ${workerColor(worker)} 9%, var(--panel))`
-              }
-            />
-          )
+          const banner = { ...inset(box, -edge), y: ground + 3, height: box.y + box.height + 2 - ground }
+          const tint = `color-mix(in srgb, ${workerColor(worker)} 9%, var(--panel))`
+          return <rect key={part} {...banner} rx={8} fill={state === 'lost' ? 'var(--fault-soft)' : tint} />
         })}
     </>
   )
@@ -80,14 +71,8 @@ export function Handovers({ view, layout }: Drawn) {
     const start = spot.x + way * spot.r
     const sky = 9 + 2 * (task.part % 3)
     const bend = way * Math.min(70, Math.abs(x - start) / 2)
-    return (
-      <path
-        key={task.part}
-        className="df-arrow"
-        stroke={workerColor(task.worker)}
-        d={`M${start} ${spot.y}Q${start + bend / 3} ${sky} ${start + bend} ${sky}H${x - bend}Q${x} ${sky} ${x} ${y}m-9 -11l9 11l8 -12`}
-      />
-    )
+    const d = `M${start} ${spot.y}Q${start + bend / 3} ${sky} ${start + bend} ${sky}H${x - bend}Q${x} ${sky} ${x} ${y}m-9 -11l9 11l8 -12`
+    return <Stroke key={task.part} d={d} color={workerColor(task.worker)} width={5} />
   })
 }
 
@@ -100,18 +85,9 @@ export function Trails({ view, layout }: Drawn) {
     const foot = box.y + box.height
     const hasName = layout.rows.some(({ step }) => followsShuffle(step))
     return (
-      <g key={task.part} data-trail={task.part + 1}>
-        <path
-          className="df-arrow"
-          stroke="var(--fault)"
-          d={`M${x} ${hasName ? foot + 8 : foot - 8}V${top}m-9 11l9 -11l9 11`}
-        />
-        {hasName && (
-          <>
-            <rect x={box.x} y={foot + 6} width={84} height={23} rx={11.5} fill="var(--fault)" />
-            <Label text="lineage" x={box.x + 42} y={foot + 17} weight={700} color="var(--on-strong)" />
-          </>
-        )}
+      <g key={task.part}>
+        <Stroke d={`M${x} ${hasName ? foot + 8 : foot - 8}V${top}m-9 11l9 -11l9 11`} color="var(--fault)" width={5} />
+        {hasName && <Tag text="lineage" x={box.x} y={foot + 17} anchor="start" size={15} color="var(--fault)" />}
       </g>
     )
   })
@@ -132,5 +108,5 @@ export function Dependency({ view, layout }: Drawn) {
   if (!isWide || targets === undefined || source === undefined) return null
   const start = { x: middleOf(source).x, y: source.y + source.height }
   const ways = targets.map((box) => pathOf(curved(start, { x: middleOf(box).x, y: box.y }, 'y')))
-  return <path className="df-arrow" stroke={LIT.stroke} d={ways.join('')} />
+  return <Stroke d={ways.join('')} color={LIT.stroke} width={5} />
 }

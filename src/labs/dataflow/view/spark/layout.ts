@@ -31,11 +31,12 @@ export interface SparkLayout extends Layout {
 const SHUFFLE_GAP = 0.8
 
 export function layoutOf(
+  room: Room,
   program: Program,
-  { width, height, narrow }: Room,
-  processes: readonly Standing[],
   isFreePlay: boolean,
+  processes: readonly Standing[],
 ): SparkLayout {
+  const { width, height, narrow } = room
   const left = narrow ? 6 : clamp(width * 0.28, 304, 400)
   const head = clamp(narrow ? height * 0.2 : height * 0.24 - 20, 54, narrow ? 110 : 140)
   const workers = workersIn(processes)

@@ -46,21 +46,14 @@ export function partitionsOf(view: FlowView, step: Step): Partition[] {
     const isGone = view.machines.some(({ id, status }) => id === worker && status === 'down')
     if (isPassed && followsShuffle(step) && (isGone || firstTasks(view).some((one) => one.state === 'lost')))
       return EMPTY
-    if (step !== 'words')
-      return {
-        state: isPassed ? 'passed' : state,
-        worker,
-        isAgain,
-        text: state === 'done' ? listed(task.pairs.map(pairText), sum(task.sizes) > task.pairs.length) : [],
-      }
-    const cacher = view.machines.find(({ cached }) => cached.includes(part))?.id
-    if (cacher !== undefined) return { state: 'done', worker: cacher, isAgain, text: listed(words, hasMore) }
-    return {
-      state: state === 'done' ? 'passed' : state,
-      worker,
-      isAgain,
-      text: state === 'done' ? listed(words, hasMore) : [],
-    }
+    const isWords = step === 'words'
+    const text = isWords
+      ? listed(words, hasMore)
+      : listed(task.pairs.map(pairText), sum(task.sizes) > task.pairs.length)
+    const cacher = isWords ? view.machines.find(({ cached }) => cached.includes(part))?.id : undefined
+    if (cacher !== undefined) return { state: 'done', worker: cacher, isAgain, text }
+    if (state !== 'done') return { state, worker, isAgain, text: [] }
+    return { state: isWords || isPassed ? 'passed' : state, worker, isAgain, text }
   })
 }
 

@@ -18,19 +18,15 @@ export function Bits({ id, x, y, step, size, color, count = BITS, isFaint = fals
     const cx = x + (i + 0.5) * step
     const isFull = bit === '1' && !isFaint
     const paint = isFull ? { fill: color } : { fill: 'none', stroke: 'var(--line-strong)', strokeWidth: 1.5 }
+    const digit = {
+      size: size > 28 ? 19 : 14,
+      weight: isFaint ? 400 : 700,
+      color: isFull ? 'var(--panel)' : 'var(--dim)',
+    }
     return (
       <g key={i}>
         {!isFaint && <circle cx={cx} cy={y} r={size / 2} {...paint} />}
-        {size > 14 && (
-          <Label
-            text={bit}
-            x={cx}
-            y={y}
-            size={size > 28 ? 19 : 14}
-            weight={isFaint ? 400 : 700}
-            color={isFull ? 'var(--panel)' : 'var(--dim)'}
-          />
-        )}
+        {size > 14 && <Label text={bit} x={cx} y={y} {...digit} />}
       </g>
     )
   })
@@ -50,19 +46,9 @@ export function Checksum({ line, box }: { line: LineView; box: Box }) {
   // Empty rows keep the others in their places while the tree grows.
   const rows = Array.from({ length: Math.max(4, ids.length) }, (_, i) => (hasIds && ids[i]) || BLANK)
   const verdict = isOpen ? (isZero ? ['no id yet'] : ['not 0: wait', 'wait']) : ['0: done ✓']
-  const sum = {
-    ...rowOf('checksum', checksum, verdict, 'var(--ink)'),
-    lit: 'var(--gold)',
-    data: { 'data-stage-part': 'checksum' },
-  }
-  return (
-    <Table
-      box={box}
-      part="ids"
-      title={`The last ${BITS} of each id’s 64 bits`}
-      rows={[...rows, hasSum ? sum : BLANK]}
-    />
-  )
+  const sum = rowOf('checksum', checksum, verdict, 'var(--ink)')
+  rows.push(hasSum ? { ...sum, lit: 'var(--gold)', data: { 'data-stage-part': 'checksum' } } : BLANK)
+  return <Table box={box} part="ids" title={`The last ${BITS} of each id’s 64 bits`} rows={rows} />
 }
 
 const BLANK: TableRow = { cells: [{ room: [6, 1.6] }, { room: [1.7 * BITS, 0] }, { room: [6, 0] }] }
@@ -85,11 +71,7 @@ function rowOf(name: string, id: Id, note: readonly string[], color: string, isF
 
 function noteOf({ times, tuple }: Term): string[] {
   if (tuple?.state === 'lost') return ['✕ never acked', '✕ no ack']
-  return (
-    [
-      ['not come yet', 'not yet'],
-      ['came once', 'once'],
-      ['came twice', 'twice'],
-    ][times] ?? [`${times} times`]
-  )
+  if (times === 0) return ['not come yet', 'not yet']
+  const often = ['once', 'twice'][times - 1]
+  return often ? [`came ${often}`, often] : [`${times} times`]
 }

@@ -1,4 +1,4 @@
-import { type Box, Label, memoByValue, row } from '../../../../ui/index.ts'
+import { type Box, Label, memoByValue, Plate, row } from '../../../../ui/index.ts'
 import type { Jar } from '../../view-model/view-types.ts'
 import { taskColor } from '../parts/layout.ts'
 import { Plank, tokensOf, verdictOf } from '../parts/marks.tsx'
@@ -26,22 +26,15 @@ export const Jars = memoByValue(function Jars({ box, jars, hasStamps }: JarsProp
       <Plank x={box.x} y={box.y + height} width={box.width} />
       {jarBoxes(box, jars.length).map(({ x, width }, i) => {
         const jar = jars[i] as Jar
-        const isShort = jar.count < jar.due
         const half = Math.min(42, width * 0.46)
+        const glass = `M${5 - half} ${-height}v6l-5 6V-10q0 10 10 10H${half - 10}q10 0 10 -10V${12 - height}l-5 -6v-6`
+        const place = `translate(${x + width / 2} ${box.y + height})`
         return (
-          <g
-            key={jar.word}
-            data-word={jar.word}
-            style={{ color: taskColor(jar.task) }}
-            transform={`translate(${x + width / 2} ${box.y + height})`}
-          >
-            <path
-              className="df-jar"
-              d={`M${5 - half} ${-height}v6l-5 6V-10q0 10 10 10H${half - 10}q10 0 10 -10V${12 - height}l-5 -6v-6`}
-            />
+          <g key={jar.word} data-word={jar.word} style={{ color: taskColor(jar.task) }} transform={place}>
+            <path className="df-jar" d={glass} />
             <Stack {...{ jar, each, pitch }} width={2 * half - 8} />
             {jar.stamp !== null && <Lid jar={jar} y={-height} half={half} isTall={height > 120} />}
-            <Caption jar={jar} isShort={isShort} width={width - 2} />
+            <Caption jar={jar} width={width - 2} />
           </g>
         )
       })}
@@ -65,20 +58,14 @@ function Stack({ jar: { count, due }, each, pitch, width }: { jar: Jar } & Recor
   ))
 }
 
-function Caption({ jar, width, isShort }: { jar: Jar; isShort: boolean; width: number }) {
-  const { word, count, due: truth } = jar
-  const { text, color } = verdictOf({ count, truth }, isShort)
+function Caption({ jar: { word, count, due: truth }, width }: { jar: Jar; width: number }) {
+  const verdict = verdictOf({ count, truth }, count < truth)
+  const color = count < truth ? 'var(--notice)' : verdict.color
+  const wordings = [verdict.text, `${count} ≠ ${truth}`, `${count}`]
   return (
     <>
       <Label text={word} y={19} size={17} width={width} weight={640} color="currentColor" />
-      <Label
-        text={[text, `${count} ≠ ${truth}`, `${count}`]}
-        y={39}
-        size={17}
-        width={width - 6}
-        weight={700}
-        color={isShort ? 'var(--notice)' : color}
-      />
+      <Label text={wordings} y={39} size={17} width={width - 6} weight={700} color={color} />
     </>
   )
 }
@@ -86,26 +73,12 @@ function Caption({ jar, width, isShort }: { jar: Jar; isShort: boolean; width: n
 /** The lid notes the last line that changed the count, and turns that line's repeats away. */
 function Lid({ jar: { stamp, skips }, y, half, isTall }: { jar: Jar; y: number; half: number; isTall: boolean }) {
   const words = { width: 2 * half - 2, weight: 700 }
+  const note = [isTall ? 'repeat\nskipped' : 'skipped', 'skip', '↩']
+  const lid = { y: y + 11, width: 2 * half, height: 28, rx: 6, fill: skips === null ? 'var(--ink)' : 'var(--ok)' }
   return (
     <g data-skipped={skips !== null || undefined}>
-      <rect
-        x={-half}
-        y={y - 3}
-        width={2 * half}
-        height={28}
-        rx={6}
-        fill={skips === null ? 'var(--ink)' : 'var(--ok)'}
-      />
-      <Label {...words} text={[`line ${stamp}`, `${stamp}`]} y={y + 11} size={18} color="var(--panel)" />
-      {skips !== null && (
-        <Label
-          {...words}
-          text={isTall ? ['repeat\nskipped', 'skip', '↩'] : ['skipped', 'skip', '↩']}
-          lines={2}
-          y={y + (isTall ? 48 : 36)}
-          color="var(--ok)"
-        />
-      )}
+      <Plate {...lid} text={[`line ${stamp}`, `${stamp}`]} size={18} weight={700} color="var(--panel)" />
+      {skips !== null && <Label {...words} text={note} lines={2} y={y + (isTall ? 48 : 36)} color="var(--ok)" />}
     </g>
   )
 }

@@ -1,35 +1,38 @@
-import { useCallback } from 'react'
 import { blockerOf, type Flying, type WorldView } from '../../../../kit/index.ts'
 import {
+  along,
   bent,
-  Outdoors,
-  pathThrough,
+  column,
+  Cross,
+  inset,
   Label,
   type LabProps,
   type Look,
   middleOf,
+  Outdoors,
   pathOf,
+  pathThrough,
   type Room,
   Scene,
   StagePart,
-  type Standing,
+  useLayout,
   usePicture,
   useShows,
   useSpeeches,
 } from '../../../../ui/index.ts'
 import { type Config, STORE } from '../../protocol/config.ts'
-import type { Hosts } from '../../protocol/messages.ts'
 import { type FlowView, WORD_ON_PILL } from '../../view-model/view-types.ts'
 import { Ada, Robot } from '../parts/Cast.tsx'
 import { least, taskColor } from '../parts/layout.ts'
-import { LostWord, Plank, Stilts } from '../parts/marks.tsx'
+import { CHALK, LostWord, Plank, Stilts, Way } from '../parts/marks.tsx'
 import { Checksum } from './Checksum.tsx'
 import { jarBoxes, Jars } from './Jars.tsx'
-import { along, pipeOf, layoutOf, type StormLayout } from './layout.ts'
+import { pipeOf, layoutOf, type StormLayout } from './layout.ts'
 import { Tickets } from './Tickets.tsx'
 import { factsOf } from '../../view-model/message-facts.ts'
 
 const THREE = [0, 1, 2]
+const ON_BOARD = { anchor: 'start', weight: 600, color: CHALK } as const
 const RULE = [
   ['A lid names the last line counted', 'Lid: last line counted', 'Lid: last line'],
   ['The same line again is skipped', 'Same line: skip'],
@@ -38,12 +41,8 @@ const RULE = [
 export function StormStage(props: LabProps<FlowView>) {
   const { view, world } = props
   const { line } = view
-  const hosts = JSON.stringify(view.hosts)
   const hasJars = usePicture() !== 'checksum'
-  const layout = useCallback(
-    (room: Room, processes: readonly Standing[]) => layoutOf(JSON.parse(hosts) as Hosts, room, processes, !hasJars),
-    [hosts, hasJars],
-  )
+  const layout = useLayout(layoutOf, view.hosts, !hasJars)
   const hasOthers = useShows('others') || view.machines.some(({ status }) => status !== 'up')
   const hasAcker = useShows('acker')
   const under = (laid: StormLayout, room: Room) => (
@@ -59,7 +58,7 @@ export function StormStage(props: LabProps<FlowView>) {
       {...props}
       {...{ layout, least, under }}
       label="Lines are split into words, which are counted"
-      message={(flight, laid) => lookOf(flight, laid as StormLayout, view, { hasJars, hasAcker })}
+      message={(flight, laid) => lookOf(flight, { view, layout: laid }, { hasJars, hasAcker })}
     >
       {(laid, { narrow, height }) => (
         <>
@@ -125,18 +124,8 @@ function Store({ view, layout: { jars, shelf } }: Drawn) {
       {hasRule && board && (
         <StagePart name="rule">
           <rect className="df-board" {...board} rx={8} />
-          {RULE.map((text, i) => (
-            <Label
-              key={text[0]}
-              text={text}
-              x={board.x + 12}
-              y={board.y + board.height * (0.3 + 0.4 * i)}
-              anchor="start"
-              width={board.width - 22}
-              size={board.height > 60 ? 15 : 14}
-              weight={600}
-              color="#f4f7f2"
-            />
+          {column(inset(board, 11, board.height * 0.1), RULE.length).map((line, i) => (
+            <Label key={line.y} text={RULE[i] ?? ''} box={line} size={board.height > 60 ? 15 : 14} {...ON_BOARD} />
           ))}
         </StagePart>
       )}
@@ -165,6 +154,8 @@ function Pipes({ view, world, layout }: Linked) {
   const { jars, machines, hosts } = view
   if (layout.shelf === null) return null
   const isUp = (task: number) => machines.some(({ id, status }) => id === hosts[`count ${task}`] && status === 'up')
+  const isCut = (task: number) => lacksStore(view, world, task)
+  const colorOf = (task: number) => (isUp(task) ? taskColor(task) : 'var(--dim)')
   const mouths = jarBoxes(layout.jars, jars.length).map((box) => middleOf(box).x)
   const pipes = (task: number) =>
     jars.map((jar, i) => (jar.task === task ? pathThrough(pipeOf(layout, task, mouths[i] ?? 0)) : '')).join('')
@@ -173,25 +164,10 @@ function Pipes({ view, world, layout }: Linked) {
       <Stilts {...layout.shelf} ground={layout.jars.y + layout.jars.height - 52} />
       <Plank {...layout.shelf} />
       {THREE.map((task) => (
-        <path
-          key={task}
-          className="df-way"
-          d={pipes(task)}
-          stroke={isUp(task) ? taskColor(task) : 'var(--dim)'}
-          data-thin={!isUp(task) || undefined}
-          data-cut={lacksStore(view, world, task) || undefined}
-        />
+        <Way key={task} d={pipes(task)} color={colorOf(task)} isThin={!isUp(task)} isCut={isCut(task)} />
       ))}
       {jars.map(
-        ({ word, task }, i) =>
-          lacksStore(view, world, task) && (
-            <path
-              key={word}
-              className="df-arrow"
-              stroke="var(--fault)"
-              d={`M${mouths[i]} ${layout.jars.y - 14}m-6 -6l12 12m0 -12l-12 12`}
-            />
-          ),
+        ({ word, task }, i) => isCut(task) && <Cross key={word} x={mouths[i] ?? 0} y={layout.jars.y - 14} width={5} />,
       )}
     </>
   )
@@ -199,21 +175,10 @@ function Pipes({ view, world, layout }: Linked) {
 
 /** Acks, and split tasks without the followed line, have thin ways. */
 function Ways({ view: { hosts, line }, world, layout, hasAcks }: Linked & { hasAcks: boolean }) {
-  const draw = (from: string, to: string, isThin: boolean, stroke = 'var(--dim)') => {
+  const draw = (from: string, to: string, isThin: boolean, color = 'var(--dim)') => {
     const way = layout.wayOf(from, to)
     const isCut = blockerOf(world, hosts[from] ?? '', hosts[to] ?? '')?.state === 'cut off'
-    return (
-      way && (
-        <path
-          key={from + to}
-          className="df-way"
-          d={pathOf(way)}
-          stroke={stroke}
-          data-thin={isThin || undefined}
-          data-cut={isCut || undefined}
-        />
-      )
-    )
+    return way && <Way key={from + to} d={pathOf(way)} {...{ color, isThin, isCut }} />
   }
   return [
     hasAcks && draw('acker', 'spout', true),
@@ -233,7 +198,7 @@ function Task({ view, layout, task, title }: Drawn & { task: string; title?: str
   const half = Math.max(at.r * 1.25, 27)
   return (
     <g data-task={task} transform={`translate(${at.x} ${at.y})`} style={{ color: color ?? 'var(--blue)' }}>
-      <rect className="df-wood" x={-3} width={6} height={at.r} />
+      <rect fill="var(--scene-wood)" x={-3} width={6} height={at.r} />
       <rect className={isUp ? 'df-line' : 'df-lost'} x={-half} y={-15} width={2 * half} height={28} rx={6} />
       <Label text={isUp ? [`task on ${id}`, `on ${id}`] : `✕ ${id}`} y={-1} width={2 * half - 2} weight={640} />
       {title && <Label text={title} y={at.r + 14} size={14} color="var(--dim)" />}
@@ -260,6 +225,9 @@ function Tasks({ view, layout, narrow }: Drawn & { narrow: boolean }) {
 /** Nimbus, and the workers without a station. */
 function Others({ view, layout: { spares, bench } }: Drawn) {
   const hasTitles = bench.width / spares.length > 64
+  const all = spares.includes(view.hosts['total'] ?? '')
+    ? ['other workers', 'others']
+    : ['workers without a task', 'no task']
   const roleOf = (id: string) => (id === view.hosts['total'] ? 'total bolt' : 'no task')
   return (
     <g data-stage-part="others">
@@ -267,30 +235,14 @@ function Others({ view, layout: { spares, bench } }: Drawn) {
       {spares.map((id) => (
         <Robot key={id} {...{ view, id }} title={hasTitles ? roleOf(id) : undefined} />
       ))}
-      {!hasTitles && (
-        <Label
-          text={
-            spares.includes(view.hosts['total'] ?? '')
-              ? ['other workers', 'others']
-              : ['workers without a task', 'no task']
-          }
-          x={middleOf(bench).x}
-          y={bench.y + bench.height + 14}
-          width={bench.width}
-          size={14}
-          color="var(--dim)"
-        />
-      )}
+      {!hasTitles && <Label text={all} box={bench} y={bench.y + bench.height + 14} size={14} color="var(--dim)" />}
     </g>
   )
 }
 
-function lookOf(
-  { type, facts, payload }: Flying,
-  layout: StormLayout,
-  view: FlowView,
-  shows: { hasJars: boolean; hasAcker: boolean },
-): Look | null {
+type Shows = { hasJars: boolean; hasAcker: boolean }
+
+function lookOf({ type, facts, payload }: Flying, { view, layout }: Drawn, shows: Shows): Look | null {
   const { source: from = '', target: to = '', task = 0, line } = factsOf({ facts })
   const text = payload ?? undefined
   if (type === 'Line') return { text, color: 'var(--grey)', route: layout.wayOf(from, to) }
@@ -304,9 +256,8 @@ function lookOf(
   const back = shows.hasAcker && layout.wayOf('acker', 'spout')
   if (type === 'LineDone' && back) return { hollow: true, text: 'done', color: 'var(--ok)', route: back }
   if (type === 'Ask' || type === 'Answer') return { color: 'var(--dim)' }
-  const jar = jarBoxes(layout.jars, view.jars.length)[
-    view.jars.findIndex(({ word }) => word.slice(0, WORD_ON_PILL) === text)
-  ]
+  const index = view.jars.findIndex(({ word }) => word.slice(0, WORD_ON_PILL) === text)
+  const jar = jarBoxes(layout.jars, view.jars.length)[index]
   const start = layout.stations.get(from)
   if (type !== 'Add' || !shows.hasJars || jar === undefined || start === undefined) return null
   const { x } = middleOf(jar)

@@ -1,10 +1,9 @@
-import { cumsum, scaleLinear } from 'd3'
 import {
+  along,
   bent,
   type Box,
   clamp,
   curved,
-  distance,
   edgeOf,
   type Layout,
   middleOf,
@@ -40,12 +39,9 @@ export interface StormLayout extends Layout {
 
 const THREE = [0, 1, 2]
 
-export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[], hasChecksum: boolean): StormLayout {
-  const {
-    stations: list,
-    crew,
-    ...rest
-  } = room.narrow ? downwards(room) : hasChecksum ? besideChecksum(room) : across(room)
+export function layoutOf(room: Room, hosts: Hosts, hasChecksum: boolean, processes: readonly Standing[]): StormLayout {
+  const arrange = room.narrow ? downwards : hasChecksum ? besideChecksum : across
+  const { stations: list, crew, ...rest } = arrange(room)
   const stations = new Map(list)
   const spots = new Map<string, Spot>(crew)
   for (const [i, id] of workersIn(processes).entries()) {
@@ -77,16 +73,8 @@ export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[
   const labels = [{ ...rest.tickets, ...middleOf(rest.tickets) }]
   // A wall would leave a sign on another side than its worker.
   const hasSideLetters = [...stations].some(([task, station]) => spots.get(hosts[task] ?? '') !== station)
-  return {
-    ...rest,
-    stations,
-    spots,
-    spares,
-    wayOf,
-    hasSideLetters,
-    labels,
-    showsPower: !room.narrow && spares.length < 7,
-  }
+  const showsPower = !room.narrow && spares.length < 7
+  return { ...rest, stations, spots, spares, wayOf, hasSideLetters, labels, showsPower }
 }
 
 /** Acks pass under the split tasks. */
@@ -113,14 +101,6 @@ export function pipeOf({ stations, jars, shelf }: StormLayout, task: number, mou
     { x: mouth, y: rail },
     { x: mouth, y: jars.y + 4 },
   ]
-}
-
-/** A route through corners, at an even pace. */
-export function along(corners: readonly Point[]): Route {
-  const lengths = [...cumsum(corners, (corner, i) => distance(corner, corners[i - 1] ?? corner))]
-  const shares = lengths.map((length) => length / (lengths.at(-1) ?? 1))
-  const place = scaleLinear<Point>(shares, corners)
-  return (share) => ({ ...place(share) })
 }
 
 type Boxes = Omit<StormLayout, 'spots' | 'stations' | 'wayOf' | 'spares'> & {
