@@ -177,12 +177,8 @@ function delay({ leader, servers, clients }: ZooView, { flights }: WorldView): B
   const held = flights.find((flight) => flight.held)
   if (held !== undefined) {
     const link = { from: held.from, to: held.to }
-    return {
-      id: 'release',
-      label: 'End the delay',
-      short: 'Release',
-      commands: [{ type: 'link', link, settings: { hold: false } }],
-    }
+    const commands = [{ type: 'link', link, settings: { hold: false } }] as const
+    return { id: 'release', label: 'End the delay', short: 'Release', commands }
   }
   const followers = servers.filter((one) => one.leader === leader && one.id !== leader).map(({ id }) => id)
   const to = followers.find((id) => id === clients[1]?.server) ?? followers[0]

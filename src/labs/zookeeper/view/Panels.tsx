@@ -1,5 +1,5 @@
 import { who } from '../../../kit/index.ts'
-import { type Column, DataTable, type LabProps } from '../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../ui/index.ts'
 import { zxidText } from '../protocol/data/zxid.ts'
 import type { Entry, Row, Ticket, ZooView } from '../view-model/view-types.ts'
 
@@ -18,11 +18,10 @@ export function TreePanel({ view: { rows, servers, moreRows } }: LabProps<ZooVie
     { title: 'ACL', cell: ({ acl }) => acl ?? 'open' },
   ]
   return (
-    <section className="section">
-      <h3 className="section-title">The tree on each server</h3>
-      <DataTable columns={columns} rows={rows} rowKey={({ path }) => path} dense />
+    <Section title="The tree on each server">
+      <DataTable columns={columns} rows={rows} dense />
       {moreRows > 0 && <p>{moreRows} more znodes. The console lists them all with ls -R /.</p>}
-    </section>
+    </Section>
   )
 }
 
@@ -42,24 +41,15 @@ export function LogPanel({ view: { servers } }: LabProps<ZooView>) {
     ),
   ]
   return (
-    <section className="section">
-      <h3 className="section-title">The end of each log</h3>
-      <DataTable
-        columns={columns}
-        rows={[...entries.values()].toSorted((a, b) => a.zxid - b.zxid)}
-        rowKey={({ zxid }) => String(zxid)}
-        dense
-      />
-    </section>
+    <Section title="The end of each log">
+      <DataTable columns={columns} rows={[...entries.values()].toSorted((a, b) => a.zxid - b.zxid)} dense />
+    </Section>
   )
 }
 
 const TICKETS: readonly Column<Ticket>[] = [
   { title: 'Znode', cell: ({ path }) => path },
-  {
-    title: 'Owner',
-    cell: ({ owner, deleted }) => `${owner === null ? 'nobody' : who(owner)}${deleted ? ', deleted' : ''}`,
-  },
+  { title: 'Owner', cell: ({ owner, deleted }) => `${who(owner ?? 'nobody')}${deleted ? ', deleted' : ''}` },
 ]
 
 const WRITES: readonly Column<Write>[] = [
@@ -73,13 +63,10 @@ const WRITES: readonly Column<Write>[] = [
 
 export function QueuePanel({ view: { queue, store } }: LabProps<ZooView>) {
   return (
-    <section className="section">
-      <h3 className="section-title">The children of {queue.path}</h3>
-      <DataTable columns={TICKETS} rows={queue.tickets} rowKey={({ path }) => path} dense />
+    <Section title={`The children of ${queue.path}`}>
+      <DataTable columns={TICKETS} rows={queue.tickets} dense />
       {store !== null && <h3 className="section-title">The shared store’s latest writes</h3>}
-      {store !== null && (
-        <DataTable columns={WRITES} rows={store.writes} rowKey={(write) => String(store.writes.indexOf(write))} dense />
-      )}
-    </section>
+      {store !== null && <DataTable columns={WRITES} rows={store.writes} dense />}
+    </Section>
   )
 }

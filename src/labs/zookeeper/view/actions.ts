@@ -7,16 +7,14 @@ import type { ClientView, ServerView, ZooView } from '../view-model/view-types.t
 export const offers: Offers<ZooView> = (view, id) => {
   const client = view.clients.find((one) => one.id === id)
   const server = view.servers.find((one) => one.id === id)
-  return client === undefined
-    ? server === undefined
-      ? []
-      : [serverActions(view, server)]
-    : clientActions(view, client)
+  if (client !== undefined) return clientActions(view, client)
+  return server === undefined ? [] : [serverActions(view, server)]
 }
 
 function serverActions({ leader }: ZooView, { id, status }: ServerView): Action[] {
   const link = { from: leader ?? id, to: id }
-  const notFollower = leader === null || leader === id ? 'it follows no leader' : null
+  const disabled = leader === null || leader === id ? 'it follows no leader' : null
+  const holds = (hold: boolean) => ({ disabled, command: { type: 'link', link, settings: { hold } } }) as const
   return [
     {
       id: 'kill',
@@ -24,25 +22,13 @@ function serverActions({ leader }: ZooView, { id, status }: ServerView): Action[
       disabled: status === 'down' ? `${id} is down` : null,
       command: { type: 'crash', process: id, keepsWrites: true },
     },
-    {
-      id: 'delay',
-      label: 'Delay updates from the leader',
-      disabled: notFollower,
-      command: { type: 'link', link, settings: { hold: true } },
-    },
-    {
-      id: 'catchUp',
-      label: 'Stop delaying updates',
-      disabled: notFollower,
-      command: { type: 'link', link, settings: { hold: false } },
-    },
+    { id: 'delay', label: 'Delay updates from the leader', ...holds(true) },
+    { id: 'catchUp', label: 'Stop delaying updates', ...holds(false) },
   ]
 }
 
-function clientActions(
-  { servers, queue, topic }: ZooView,
-  { id, status, activity, server, phase }: ClientView,
-): Action[][] {
+function clientActions({ servers, queue, topic }: ZooView, client: ClientView): Action[][] {
+  const { id, status, activity, server, phase } = client
   const disabled = status === 'up' ? null : `${who(id)} is ${status}`
   const act = (key: string, label: string, action: ClientAction): Action => ({
     id: key,
@@ -50,20 +36,14 @@ function clientActions(
     disabled,
     command: { type: 'act', process: id, action },
   })
-  const path = queue.kind === 'register' ? `${queue.path}/${id}` : queue.path
-  const join = act('join', queue.kind === 'register' ? 'Register as a service' : `Queue for ${path}`, {
-    type: queue.kind,
-    path,
-  })
+  const isRegistry = queue.kind === 'register'
+  const path = isRegistry ? `${queue.path}/${id}` : queue.path
+  const join = act('join', isRegistry ? 'Register as a service' : `Queue for ${path}`, { type: queue.kind, path })
+  const leave = act('unlock', activity === 'holding' ? 'Release the lock' : 'Leave the queue', { type: 'unlock' })
   return [
     [
-      ...(topic !== 'locks' && activity === 'idle'
-        ? []
-        : activity === 'idle'
-          ? [join]
-          : queue.kind === 'register'
-            ? []
-            : [act('unlock', activity === 'holding' ? 'Release the lock' : 'Leave the queue', { type: 'unlock' })]),
+      ...(activity === 'idle' && topic === 'locks' ? [join] : []),
+      ...(activity !== 'idle' && !isRegistry ? [leave] : []),
       {
         id: 'close',
         label: 'Close its session',

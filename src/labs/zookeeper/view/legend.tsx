@@ -1,21 +1,10 @@
-import { Crown, LogCell, Pill, type Sign } from '../../../ui/index.ts'
+import { Crown, LogCell, Pill, Plate, type Sign } from '../../../ui/index.ts'
 import { colorOf } from './colors.ts'
 import { Bell, Key } from './marks.tsx'
 
 export const legend: readonly Sign[] = [
   {
-    sign: (
-      <rect
-        x={-24}
-        y={-14}
-        width={48}
-        height={28}
-        rx={8}
-        fill="var(--green-soft)"
-        stroke="var(--green)"
-        strokeWidth={2}
-      />
-    ),
+    sign: <Plate width={48} height={28} fill="var(--green-soft)" stroke="var(--green)" />,
     says: 'An ephemeral znode, in the colour of the client whose session keeps it alive.',
   },
   {

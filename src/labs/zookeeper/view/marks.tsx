@@ -4,11 +4,13 @@ import {
   Arc,
   Countdown,
   type Face,
+  Label,
   Machine,
   memoByValue,
   type Point,
   Server,
   StatusBadge,
+  Stroke,
   useStage,
 } from '../../../ui/index.ts'
 import type { ClientView, ServerView } from '../view-model/view-types.ts'
@@ -17,48 +19,38 @@ import { serverLabel } from './describe.ts'
 
 // Marks that several topics share.
 
+const BELL = 'M-13 9q4 -4 4 -12a9 9 0 0 1 18 0q0 8 4 12zM-3 12a3.5 3.5 0 0 0 6 0M0 -12v-3'
+const SOUND = 'M-21 2q-3 -9 2 -16M-28 3q-4 -12 3 -22M20 -2q0 -9 -7 -15M27 -3q0 -12 -9 -20'
+
 /** A watch. It is filled while it rings. */
 export function Bell({ x, y, r, client, rings = false }: Point & { r: number; client: string; rings?: boolean }) {
+  const color = colorOf(client)
   return (
-    <g
-      transform={`translate(${x} ${y}) scale(${r / 16})`}
-      style={{ color: colorOf(client) }}
-      data-watch={client}
-      data-rings={rings || undefined}
-    >
-      <path
-        className="zk-stroke"
-        transform={rings ? 'rotate(-16) scale(1.2)' : undefined}
-        d="M-13 9q4 -4 4 -12a9 9 0 0 1 18 0q0 8 4 12zM-3 12a3.5 3.5 0 0 0 6 0M0 -12v-3"
-        style={{ fill: rings ? 'currentcolor' : 'var(--panel)', strokeWidth: 2.4 }}
-      />
-      {rings && (
-        <path
-          className="zk-stroke"
-          d="M-21 2q-3 -9 2 -16M-28 3q-4 -12 3 -22M20 -2q0 -9 -7 -15M27 -3q0 -12 -9 -20"
-          style={{ strokeWidth: 2.2 }}
-        />
-      )}
+    <g transform={`translate(${x} ${y}) scale(${r / 16})`}>
+      <g transform={rings ? 'rotate(-16) scale(1.2)' : undefined}>
+        <path d={BELL} fill={rings ? color : 'var(--panel)'} />
+        <Stroke d={BELL} color={color} width={2.4} />
+      </g>
+      {rings && <Stroke d={SOUND} color={color} width={2.2} />}
     </g>
   )
 }
 
-/** A fencing token: a key whose head, at the origin, shows the number. */
-export function Key({ number, color, r = 15 }: { number: number; color: string; r?: number }) {
+/** A fencing token: a key whose head, at the point, shows the number. */
+export function Key({ number, color, r, x = 0, y = 0 }: Partial<Point> & { number: number; color: string; r: number }) {
   const size = number > 99 ? r + 4 : r
   return (
-    <g style={{ color }}>
-      <path
-        className="zk-stroke"
-        d={`M${size} 0h${r * 1.4}v${r / 2}m${-r / 2} 0V0`}
-        style={{ strokeWidth: r * 0.28 }}
-      />
-      <circle r={size} fill="var(--panel)" stroke="currentcolor" strokeWidth={r * 0.2} />
-      <text className="name mid" y={number > 9 ? 5 : 6} style={{ fill: color, fontSize: number > 9 ? 14 : 17 }}>
-        {number}
-      </text>
+    <g transform={`translate(${x} ${y})`}>
+      <Stroke d={`M${size} 0h${r * 1.4}v${r / 2}m${-r / 2} 0V0`} color={color} width={r * 0.28} />
+      <circle r={size} fill="var(--panel)" stroke={color} strokeWidth={r * 0.2} />
+      <Label text={`${number}`} size={number > 9 ? 14 : 17} weight={700} color={color} />
     </g>
   )
+}
+
+/** A client's line to ZooKeeper. It is dotted while no heartbeats travel on it. */
+export function Line({ d, client, isSilent }: { d: string; client: string; isSilent?: boolean }) {
+  return isSilent ? <Stroke d={d} width={3} dash="0.1 8" /> : <Stroke d={d} width={3} color={colorOf(client)} />
 }
 
 interface SessionProps extends Point {
@@ -72,48 +64,45 @@ interface SessionProps extends Point {
 }
 
 /** A session as a timer that runs down between heartbeats. */
-export const SessionClock = memoByValue(function SessionClock({
-  x,
-  y,
-  r,
-  client,
-  session,
-  isNew,
-  words,
-}: SessionProps) {
+export const SessionClock = memoByValue(function SessionClock(props: SessionProps) {
+  const { x, y, r, client, session, isNew, words } = props
   if (session === null) return null
   const isExpired = session === 'expired'
   const color = colorOf(client)
-  const left = r + 8
-  const line = { x: left, y: words === 2 ? 15 : 5 }
+  const place = { x: r + 8, anchor: 'start' } as const
+  const line = { ...place, y: words === 2 ? 10 : 0, weight: 640 }
+  const title = isExpired
+    ? { text: 'session', weight: 640, color: 'var(--notice)' }
+    : { text: isNew ? 'new session' : 'session', color: 'var(--dim)' }
+  const unit = words === 2 ? 's left' : 's'
+  const style = { '--zk-pie': r - 4 } as CSSProperties
   return (
     <g
       className="zk-pie"
       transform={`translate(${x} ${y})`}
-      style={{ '--zk-pie': r - 4 } as CSSProperties}
+      style={style}
       data-session={isExpired ? 'expired' : 'open'}
     >
+      {words === 2 && <Label {...place} {...title} y={-9} />}
       {isExpired ? (
-        <StatusBadge status="down" x={0} y={0} r={r} />
+        <>
+          <StatusBadge status="down" x={0} y={0} r={r} />
+          {words > 0 && <Label {...line} text="expired" color="var(--notice)" />}
+        </>
       ) : (
         <circle r={r} fill="var(--panel)" stroke={color} strokeWidth={2.5} />
       )}
+      {!isExpired && session.expiresAt === null && words > 0 && (
+        <Label {...line} text={words === 2 ? 'on hold' : 'held'} />
+      )}
       {!isExpired && session.expiresAt !== null && (
-        <Arc dueAt={session.expiresAt} full={session.timeout} radius={(r - 4) / 2} color={color} />
+        <>
+          <Arc dueAt={session.expiresAt} full={session.timeout} radius={(r - 4) / 2} color={color} />
+          {words > 0 && (
+            <TimeLeft x={line.x} y={line.y + 5} until={session.expiresAt} most={session.timeout} unit={unit} />
+          )}
+        </>
       )}
-      {words === 2 && (
-        <text className={isExpired ? 'zk-bad' : 'note'} x={left} y={-4} style={{ fontSize: 15 }}>
-          {isNew && !isExpired ? 'new session' : 'session'}
-        </text>
-      )}
-      {words > 0 &&
-        (isExpired || session.expiresAt === null ? (
-          <text className={isExpired ? 'zk-bad' : 'zk-strong'} {...line}>
-            {isExpired ? 'expired' : words === 2 ? 'on hold' : 'held'}
-          </text>
-        ) : (
-          <TimeLeft {...line} until={session.expiresAt} most={session.timeout} unit={words === 2 ? 's left' : 's'} />
-        ))}
     </g>
   )
 })
@@ -132,7 +121,7 @@ function TimeLeft({ until, most, unit, ...at }: Point & { until: number; most: n
     draw(cursor.now())
     return cursor.subscribe(draw)
   }, [cursor, until, most, unit])
-  return <text ref={text} className="zk-strong" {...at} />
+  return <text ref={text} fontWeight={640} {...at} />
 }
 
 export function Robot(props: { server: ServerView; size: number; color: string; isTight?: boolean }) {
@@ -140,34 +129,12 @@ export function Robot(props: { server: ServerView; size: number; color: string; 
   const { id, role, phase } = server
   const leads = role === 'leader' && phase === 'broadcast'
   const face: Face = role === 'looking' ? 'calling' : server.patience ? 'worried' : leads ? 'happy' : 'calm'
+  // In a tight row the timer covers its face.
+  const clock = isTight ? { x: size * 0.2, y: size * -0.24 } : { x: size * 0.46, y: size * -0.44 }
   return (
-    <Figure
-      {...{ id, role, size, color, face, leads, isTight }}
-      patience={server.patience}
-      label={serverLabel(server)}
-    />
-  )
-}
-
-type FigureProps = Pick<ServerView, 'id' | 'role' | 'patience'> & {
-  size: number
-  color: string
-  face: Face
-  leads: boolean
-  /** The timer covers its face, because a neighbour stands too close. */
-  isTight: boolean
-  label: string
-}
-
-const Figure = memoByValue(function Figure({ id, role, label, leads, patience, isTight, ...look }: FigureProps) {
-  return (
-    <Server {...{ id, label }} data={{ 'data-role': role }}>
-      <Machine {...look} text={id} crowned={role === 'leader'} filled={leads} />
-      <Countdown
-        timer={patience ?? undefined}
-        x={look.size * (isTight ? 0.2 : 0.46)}
-        y={look.size * (isTight ? -0.24 : -0.44)}
-      />
+    <Server id={id} label={serverLabel(server)} data={{ 'data-role': role }}>
+      <Machine {...{ size, color, face }} text={id} crowned={role === 'leader'} filled={leads} />
+      <Countdown timer={server.patience ?? undefined} {...clock} />
     </Server>
   )
-})
+}

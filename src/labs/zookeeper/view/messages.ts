@@ -16,12 +16,8 @@ export const clientOf = ({ from, to }: Flying): string | undefined => [from, to]
 export function lookOf(flight: Flying, layout: Layout & { tray?: Point | null }, first = 0.66): Look {
   const client = clientOf(flight)
   const share = flight.held ? WAITING_PLACES[Number(flight.label)] : undefined
-  const at =
-    share === undefined
-      ? undefined
-      : layout.tray
-        ? add(layout.tray, DOWN, Number(flight.label) * 31)
-        : routeIn(layout, flight.from, flight.to)?.(share * first)
+  const inTray = layout.tray && add(layout.tray, DOWN, Number(flight.label) * 31)
+  const at = share === undefined ? undefined : (inTray ?? routeIn(layout, flight.from, flight.to)?.(share * first))
   return {
     text: flight.held && at === undefined ? undefined : (WORDS[flight.type] ?? flight.payload ?? undefined),
     color: client === undefined ? undefined : colorOf(client),

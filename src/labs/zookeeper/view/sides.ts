@@ -1,31 +1,23 @@
-import { useMemo } from 'react'
 import { bySides, type ProcessId, serversOf, sidesOf, type WorldView } from '../../../kit/index.ts'
-import { gapsInRow, type Layout } from '../../../ui/index.ts'
+import { gapsInRow } from '../../../ui/index.ts'
 
 export type Sides = readonly (readonly ProcessId[])[]
 
-/** The sides of the cuts, from left to right. The value changes only with them. */
-export function useSides(world: WorldView): Sides {
+/** The sides of the cuts, from left to right. */
+export function orderedSides(world: WorldView): Sides {
   const order = bySides(serversOf(world.processes), world)
-  const key = JSON.stringify(sidesOf(world).toSorted((a, b) => order.indexOf(a[0] ?? '') - order.indexOf(b[0] ?? '')))
-  return useMemo(() => JSON.parse(key) as Sides, [key])
+  return sidesOf(world).toSorted((a, b) => order.indexOf(a[0] ?? '') - order.indexOf(b[0] ?? ''))
 }
 
+type Columns = Record<'left' | 'step' | 'y' | 'top' | 'bottom', number>
+
 /** The scissors between servers in equal columns, and a line from `top` to `bottom` where two sides meet. */
-export function gapsOf(
-  sides: Sides,
-  at: { left: number; step: number; y: number; top: number; bottom: number },
-): Required<Pick<Layout, 'gaps' | 'cutLines'>> {
+export function gapsOf(sides: Sides, { left, step, y, top, bottom }: Columns) {
   const order = sides.flat()
-  const xOf = (i: number) => at.left + at.step * i
+  const at = (i: number, height: number) => ({ x: left + step * i, y: height })
+  const borders = sides.slice(1).map(([first = '']) => order.indexOf(first))
   return {
-    gaps: gapsInRow(order, (i) => ({ x: xOf(i), y: at.y })),
-    cutLines: sides.slice(1).map(([first = '']) => {
-      const x = xOf(order.indexOf(first))
-      return [
-        { x, y: at.top },
-        { x, y: at.bottom },
-      ] as const
-    }),
+    gaps: gapsInRow(order, (i) => at(i, y)),
+    cutLines: borders.map((i) => [at(i, top), at(i, bottom)] as const),
   }
 }

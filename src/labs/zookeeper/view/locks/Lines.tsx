@@ -7,13 +7,14 @@ import {
   type Point,
   routeIn,
   StatusBadge,
+  Stroke,
   useForbidden,
   useShows,
 } from '../../../../ui/index.ts'
 import { cutsOff } from '../../view-model/controls.ts'
 import type { ClientView, ZooView } from '../../view-model/view-types.ts'
 import { colorOf } from '../colors.ts'
-import { Bell, Key } from '../marks.tsx'
+import { Bell, Key, Line } from '../marks.tsx'
 import { bellOf, type LocksLayout, waitingPlace, watchLine } from './layout.ts'
 
 interface LineProps {
@@ -22,7 +23,7 @@ interface LineProps {
   x: number
 }
 
-/** The session ties a client to its znode. Its lower part is dotted while no heartbeats travel on it. */
+/** The session ties a client to its znode. Scissors cut it. */
 export function Cord({ layout, client, x, isTied, of }: LineProps & { isTied: boolean; of: LabProps<ZooView> }) {
   const { id, status, session, phase } = client
   const { ticket, board, clock, worker } = layout
@@ -37,42 +38,27 @@ export function Cord({ layout, client, x, isTied, of }: LineProps & { isTied: bo
   const isHeard = isAlive && status === 'up' && phase === 'connected' && !isCut
   const at = { x, y: (clock.y + clock.r + worker.top) / 2 }
   if (session === null && !isCut) return null
+  const top = isTied ? ticket.y + ticket.height : board.y + board.height
+  const heal = () => of.dispatch({ type: 'mend', links: cuts })
+  const cut = () => of.dispatch(cutsOff(id, of.view.servers).commands[0])
   return (
     <g style={{ color: colorOf(id) }}>
-      {isAlive && (
-        <path
-          className="zk-stroke"
-          d={`M${x} ${isTied ? ticket.y + ticket.height : board.y + board.height}V${clock.y}`}
-        />
-      )}
-      <path className={isHeard ? 'zk-stroke' : 'zk-stroke zk-silent'} d={`M${x} ${clock.y}V${worker.top}`} />
-      {isCut ? (
-        <Mark
-          id={`heal ${id}`}
-          label={`Heal ${who(id)}’s line`}
-          className="cut-label"
-          at={at}
-          onPress={() => of.dispatch({ type: 'mend', links: cuts })}
-        >
+      {isAlive && <Line client={id} d={`M${x} ${top}V${clock.y}`} />}
+      <Line client={id} d={`M${x} ${clock.y}V${worker.top}`} isSilent={!isHeard} />
+      {isCut && (
+        <Mark id={`heal ${id}`} label={`Heal ${who(id)}’s line`} className="cut-label" at={at} onPress={heal}>
           <path d="M-14 -14h84v28h-84z" style={{ fill: 'transparent', stroke: 'none' }} />
           <circle r={11} />
           <path d="M-4 -4 4 4M4 -4 -4 4" />
           <Label text={isCutOff ? 'cut off' : 'line cut'} x={17} anchor="start" weight={640} />
         </Mark>
-      ) : (
-        hasScissors &&
-        isHeard && (
-          <Mark
-            id={`cut ${id}`}
-            label={`Cut ${who(id)}’s line`}
-            at={at}
-            onPress={() => of.dispatch(cutsOff(id, of.view.servers).commands[0])}
-          >
-            <title>Cut this line</title>
-            <rect x={-12} y={-14} width={48} height={28} fill="transparent" />
-            <path className="zk-scissors" d="M5 -5l16 9a3.5 3.5 0 1 1 -.1 .1M5 5l16 -9a3.5 3.5 0 1 0 -.1 -.1" />
-          </Mark>
-        )
+      )}
+      {hasScissors && isHeard && (
+        <Mark id={`cut ${id}`} label={`Cut ${who(id)}’s line`} at={at} onPress={cut}>
+          <title>Cut this line</title>
+          <rect x={-12} y={-14} width={48} height={28} fill="transparent" />
+          <path className="zk-scissors" d="M5 -5l16 9a3.5 3.5 0 1 1 -.1 .1M5 5l16 -9a3.5 3.5 0 1 0 -.1 -.1" />
+        </Mark>
       )}
     </g>
   )
@@ -85,9 +71,9 @@ export function Watch({ layout, client, x, watched }: LineProps & { watched: str
   const bell = bellOf(layout, x)
   const { start, d } = watchLine(layout, x, watched)
   return (
-    <g style={{ color: colorOf(id) }} aria-hidden="true" pointerEvents="none">
-      {!rings && <path className="zk-stroke" d={d} strokeDasharray="0.1 7" />}
-      {!rings && <circle cx={start.x} cy={start.y} r={7} fill="currentColor" />}
+    <g aria-hidden="true" pointerEvents="none">
+      {!rings && <Stroke d={d} color={colorOf(id)} width={3} dash="0.1 7" />}
+      {!rings && <circle cx={start.x} cy={start.y} r={7} fill={colorOf(id)} />}
       <Bell {...bell} r={layout.isRoomy ? 17 : 11} client={id} rings={rings} />
       {layout.isRoomy && <Label text="watch" x={bell.x - 4} y={bell.y + 32} weight={600} color={colorOf(id)} />}
     </g>
@@ -114,60 +100,33 @@ export function Lane({ layout, client: { id, activity, status }, late, flights, 
   const { x, y } = route(1)
   const isRefused = late?.verdict === 'refused'
   const color = late === null ? colorOf(id) : 'var(--bad)'
+  const { narrow } = layout
+  const waitsAt = route(waitingPlace(layout, id)).x
+  const note = narrow ? { x: waitsAt + 68, y: y - 12, size: 14 } : { x: waitsAt, y: y - 28, size: 16 }
+  const tip = narrow ? `M${x - 6} ${y - 9}l6 8l6 -8` : `M${x + 10} ${y - 6}l-9 6l9 6`
+  const door = narrow ? { x: x + 26, y: y - 16 } : { x: x + 40, y: y - 26 }
   return (
-    <g style={{ color }} aria-hidden="true" data-lane={late?.verdict ?? 'accepted'}>
-      <path
-        className="zk-stroke"
-        d={pathOf(route, 0, 1, 60)}
-        strokeDasharray={isRefused || isDelayed ? '7 7' : undefined}
-      />
-      {isDelayed && (
-        <Label
-          text="delayed"
-          x={route(waitingPlace(layout, id)).x + (layout.narrow ? 68 : 0)}
-          y={y - (layout.narrow ? 12 : 28)}
-          size={layout.narrow ? 13 : 16}
-          weight={640}
-          color="var(--warn)"
-        />
-      )}
-      {!isRefused && !isDelayed && (
-        <path
-          className="zk-stroke"
-          d={layout.narrow ? `M${x - 6} ${y - 9}l6 8l6 -8` : `M${x + 10} ${y - 6}l-9 6l9 6`}
-        />
-      )}
-      {!isDelayed && (late !== null || !isCrowded) && (
-        <Page
-          at={layout.narrow ? { x: x + 26, y: y - 16 } : { x: x + 40, y: y - 26 }}
-          late={late}
-          isSmall={layout.narrow}
-        />
-      )}
+    <g aria-hidden="true" data-lane={late?.verdict ?? 'accepted'}>
+      <Stroke d={pathOf(route, 0, 1, 60)} color={color} width={3} dash={(isRefused || isDelayed) && '7 7'} />
+      {isDelayed && <Label text="delayed" {...note} weight={640} color="var(--warn)" />}
+      {!isRefused && !isDelayed && <Stroke d={tip} color={color} width={3} />}
+      {!isDelayed && (late !== null || !isCrowded) && <Page {...door} {...{ late, color }} isSmall={narrow} />}
     </g>
   )
 }
 
 /** The write itself, at the store's door. A refused one shows its token. */
-function Page({ at, late, isSmall }: { at: Point; late: LaneProps['late']; isSmall: boolean }) {
+function Page({ x, y, late, color, isSmall }: Point & { late: LaneProps['late']; color: string; isSmall: boolean }) {
+  const fill = late === null ? 'var(--panel)' : 'var(--bad-soft)'
+  const token = isSmall ? { x: 28, r: 13 } : { x: -4, y: -44, r: 16 }
   return (
-    <g transform={`translate(${at.x} ${at.y})`}>
+    <g transform={`translate(${x} ${y})`}>
       <g transform={isSmall ? 'scale(0.6)' : undefined}>
-        <path
-          className="zk-stroke"
-          d="M-17 -23h23l11 11v35h-34z"
-          style={{ fill: late === null ? 'var(--panel)' : 'var(--bad-soft)' }}
-        />
-        <path className="zk-stroke" d="M-9 -5h18M-9 4h18M-9 13h11" style={{ strokeWidth: 2 }} />
+        <path d="M-17 -23h23l11 11v35h-34z" fill={fill} stroke={color} strokeWidth={3} strokeLinejoin="round" />
+        <Stroke d="M-9 -5h18M-9 4h18M-9 13h11" color={color} />
       </g>
-      {late?.verdict === 'refused' && (
-        <>
-          <StatusBadge status="down" x={-22} y={isSmall ? 2 : 16} r={13} />
-          <g transform={isSmall ? 'translate(28 0)' : 'translate(-4 -44)'}>
-            <Key number={late.number} color="var(--bad)" r={isSmall ? 13 : 16} />
-          </g>
-        </>
-      )}
+      {late?.verdict === 'refused' && <StatusBadge status="down" x={-22} y={isSmall ? 2 : 16} r={13} />}
+      {late?.verdict === 'refused' && <Key number={late.number} color={color} {...token} />}
     </g>
   )
 }

@@ -1,18 +1,18 @@
-import { useCallback } from 'react'
 import type { Flying } from '../../../../kit/index.ts'
 import {
   Appear,
   Card,
   Indoors,
   Label,
-  useIsFreePlay,
   type LabProps,
-  type Layout,
   Presence,
   type Room,
   Scene,
   StagePart,
+  Stroke,
   textWidth,
+  useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import { shorten } from '../../narration/words.ts'
@@ -20,7 +20,7 @@ import type { ZooView } from '../../view-model/view-types.ts'
 import { SERVER_COLOR } from '../colors.ts'
 import { Robot, SessionClock } from '../marks.tsx'
 import { lookOf, withWaitingPlaces } from '../messages.ts'
-import { byUrgency, type Cast, type Column, columnsOf, type LocksLayout, layOutLocks, waitingPlace } from './layout.ts'
+import { byUrgency, type Column, columnsOf, type LocksLayout, layOutLocks, waitingPlace } from './layout.ts'
 import { Cord, Lane, Watch } from './Lines.tsx'
 import { lateWrite, Store } from './Store.tsx'
 import { TicketMark } from './Ticket.tsx'
@@ -35,19 +35,10 @@ export function LocksStage(props: LabProps<ZooView>) {
   const keys = columns.map(({ key }) => key)
   // Three columns always fit, so their order cannot change the layout.
   const urgent = keys.length > 3 ? byUrgency(columns, view) : keys
-  const cast = JSON.stringify({
-    keys,
-    urgent,
-    servers: view.servers.map(({ id }) => id),
-    hasStore: store !== null,
-  } satisfies Cast)
-  const layout = useCallback((room: Room) => layOutLocks(room, JSON.parse(cast) as Cast), [cast])
-  const message = (flight: Flying, laid: Layout) => {
-    const look = lookOf(
-      flight,
-      laid,
-      flight.to === 'store' ? waitingPlace(laid as LocksLayout, flight.from) : undefined,
-    )
+  const servers = view.servers.map(({ id }) => id)
+  const layout = useLayout(layOutLocks, { keys, urgent, servers, hasStore: store !== null })
+  const message = (flight: Flying, laid: LocksLayout) => {
+    const look = lookOf(flight, laid, flight.to === 'store' ? waitingPlace(laid, flight.from) : undefined)
     if (flight.type !== 'StoreWrite') return flight.type === 'Close' ? null : { ...look, text: undefined }
     return store?.fencing || look.text === undefined ? look : { ...look, text: 'write' }
   }
@@ -55,6 +46,7 @@ export function LocksStage(props: LabProps<ZooView>) {
     <Scene
       {...props}
       {...{ layout, message, least }}
+      className="zk-locks"
       world={withWaitingPlaces(props.world)}
       label={`The znodes under ${view.queue.path}, and their clients`}
       under={(laid, room) => <Board view={view} layout={laid} room={room} columns={columns} />}
@@ -94,32 +86,16 @@ function Board({ view, layout, room, columns }: QueueProps & { room: Room }) {
     return x === undefined || column.ticket?.deleted !== false ? '' : `M${x} ${rail.y}V${ticket.y}`
   })
   const end = board.x + board.width - 14
+  const beside = narrow ? { x: office.x + 14, y: office.y + 38 } : { x: office.x + 132, y: office.y + 19 }
   return (
     <>
-      <Indoors
-        width={room.width}
-        height={room.height}
-        floor={worker.top + worker.size * 0.86}
-        wall="wall-cool"
-        panels={0}
-      />
+      <Indoors {...room} floor={worker.top + worker.size * 0.86} wall="wall-cool" panels={0} />
       <Card {...board} rx={16} />
       <Label text="ZooKeeper" x={office.x + 14} y={office.y + 18} anchor="start" size={narrow ? 17 : 20} weight={700} />
-      {view.leader === null && (
-        <Label
-          text="no leader"
-          x={narrow ? office.x + 14 : office.x + 132}
-          y={office.y + (narrow ? 38 : 19)}
-          anchor="start"
-          weight={640}
-          color="var(--notice)"
-        />
-      )}
-      <path className="zk-branch" d={`M${rail.x} ${rail.y}H${end}${hooks.join('')}`} />
+      {view.leader === null && <Label text="no leader" {...beside} anchor="start" weight={640} color="var(--notice)" />}
+      <Stroke d={`M${rail.x} ${rail.y}H${end}${hooks.join('')}`} color="var(--line-strong)" />
       <rect x={rail.x - 4} y={rail.y - 12} width={width} height={24} rx={8} fill="var(--grey)" />
-      <text className="mono on" x={rail.x + 6} y={rail.y + 5}>
-        {path}
-      </text>
+      <Label className="mono on" text={path} x={rail.x + 6} y={rail.y} anchor="start" weight={500} />
       {more > 0 && (
         <>
           <rect x={end - 76} y={rail.y - 6} width={78} height={12} fill="var(--panel)" />
@@ -131,6 +107,7 @@ function Board({ view, layout, room, columns }: QueueProps & { room: Room }) {
 }
 
 function Tickets({ view: { queue }, layout: { xs, ticket: box }, columns }: QueueProps) {
+  const { width, height } = box
   const lowest = queue.tickets.find(({ deleted }) => !deleted)
   return (
     <StagePart name="znodes">
@@ -140,13 +117,7 @@ function Tickets({ view: { queue }, layout: { xs, ticket: box }, columns }: Queu
           if (x === undefined || ticket === null) return null
           return (
             <Appear key={ticket.path} x={x + box.x} y={box.y} falls>
-              <TicketMark
-                ticket={ticket}
-                kind={queue.kind}
-                isLowest={ticket === lowest}
-                width={box.width}
-                height={box.height}
-              />
+              <TicketMark {...{ ticket, width, height }} kind={queue.kind} isLowest={ticket === lowest} />
             </Appear>
           )
         })}
@@ -175,17 +146,13 @@ function Clients(props: Omit<QueueProps, 'view'> & { of: LabProps<ZooView>; stor
   const watchedBy = (path: string | null) => columns.find(({ ticket }) => ticket?.path === path)?.key ?? null
   const isLate = ({ id, activity }: ZooView['clients'][number]) =>
     late?.by === id && (activity === 'holding' ? ticketOf(id)?.number === late.number : late === store?.writes.at(-1))
+  const { flights } = world
+  const isCrowded = !layout.narrow && (view.clients.some(isLate) || flights.some(({ held }) => held))
   return (
     <>
       {store !== null &&
         shown.map(({ client }) => (
-          <Lane
-            key={client.id}
-            {...{ layout, client }}
-            late={late && isLate(client) ? late : null}
-            flights={world.flights}
-            isCrowded={!layout.narrow && (view.clients.some(isLate) || world.flights.some(({ held }) => held))}
-          />
+          <Lane key={client.id} {...{ layout, client, flights, isCrowded }} late={(isLate(client) && late) || null} />
         ))}
       <StagePart name="watches">
         {shown.map((one) => (

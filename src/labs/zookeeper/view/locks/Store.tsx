@@ -1,10 +1,22 @@
+import { range } from 'd3'
 import { plural, who } from '../../../../kit/index.ts'
-import { Card, Label, memoByValue, Server, StatusBadge, steps, useShows } from '../../../../ui/index.ts'
+import {
+  type Box,
+  Card,
+  Label,
+  memoByValue,
+  Plate,
+  Server,
+  StatusBadge,
+  Stroke,
+  useShows,
+} from '../../../../ui/index.ts'
 import type { ZooView } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../colors.ts'
 import { Key } from '../marks.tsx'
 
 type StoreView = NonNullable<ZooView['store']>
+type Write = StoreView['writes'][number]
 
 /** A recent write that was refused, or should have been. */
 export const lateWrite = ({ writes }: StoreView) => writes.slice(-2).findLast(({ verdict }) => verdict !== 'accepted')
@@ -21,8 +33,8 @@ function verdictOf(store: StoreView): { text: string; color?: string } {
 }
 
 /** The saved writes. A refused write does not split the holder's work in two. */
-function versionsOf({ writes }: StoreView): StoreView['writes'] {
-  const versions: StoreView['writes'][number][] = []
+function versionsOf({ writes }: StoreView): Write[] {
+  const versions: Write[] = []
   for (const write of writes.filter(({ verdict }) => verdict !== 'refused')) {
     const last = versions.at(-1)
     if (last?.token === write.token && last.verdict === write.verdict)
@@ -42,93 +54,40 @@ export const Store = memoByValue(function Store(props: { store: StoreView; width
   const hasRule = useShows('rule')
   const verdict = hasRule ? verdictOf(store) : { text: 'outside ZooKeeper' }
   const [head, foot] = height > 150 ? [46, 22] : [36, 14]
+  const blank = range(saved.length, rows).map((i) => `M22 ${head + (i + 0.45) * pitch}H${width - 22}`)
+  const highest = store.fencing && hasRule ? saved.at(-1) : undefined
+  const footer = { x: width / 2, y: height - foot, width: width - 14, size: 16, lines: height > 150 ? 2 : 1 }
   return (
     <Server id="store" label={`The shared store: ${verdict.text}`}>
       <g transform={`translate(${-width / 2} ${-height / 2})`}>
         <Card x={0} y={0} width={width} height={height} rx={14} />
         <Label text="Shared file" x={14} y={head / 2} anchor="start" size={20} weight={700} />
-        {store.fencing && hasRule && <Highest x={width - 48} y={head / 2} highest={saved.at(-1)} />}
-        <path
-          className="zk-ruled"
-          d={steps(0, rows, 1)
-            .slice(saved.length)
-            .map((i) => `M22 ${head + (i + 0.45) * pitch}H${width - 22}`)
-            .join('')}
-        />
-        {saved.slice(first).map(({ by, token, count, verdict: own }, i) => {
-          const fate =
-            saved[first + i + 1]?.verdict === 'stale'
-              ? 'lost'
-              : own === 'stale'
-                ? 'stale'
-                : first + i === saved.length - 1
-                  ? 'current'
-                  : 'earlier'
-          return (
-            <Version
-              key={`${token} ${first + i}`}
-              {...{ by, fate, count }}
-              y={head + i * pitch}
-              width={width - 24}
-              height={pitch - 5}
-            />
-          )
+        {highest && <Key x={width - 48} y={head / 2} number={highest.number} color="var(--ink)" r={13} />}
+        <Stroke d={blank.join('')} color="var(--line)" />
+        {saved.slice(first).map((write, i, shown) => {
+          const box = { x: 12, y: head + i * pitch, width: width - 24, height: pitch - 5 }
+          return <Version key={`${write.token} ${first + i}`} {...{ write, box }} next={shown[i + 1]} />
         })}
-        <Label
-          {...(store.status === 'down' ? DOWN : verdict)}
-          x={width / 2}
-          y={height - foot}
-          width={width - 14}
-          size={16}
-          lines={height > 150 ? 2 : 1}
-          weight={verdict.color ? 640 : 400}
-        />
+        <Label {...(store.status === 'down' ? DOWN : verdict)} {...footer} weight={verdict.color ? 640 : 400} />
         <StatusBadge status={store.status} x={width - 4} y={4} />
       </g>
     </Server>
   )
 })
 
-interface VersionProps {
-  by: string
-  count: number
-  fate: 'earlier' | 'current' | 'lost' | 'stale'
-  y: number
-  width: number
-  height: number
-}
-
-function Version({ by, count, fate, y, width, height }: VersionProps) {
-  const isBad = fate === 'lost' || fate === 'stale'
-  const text =
-    fate === 'lost' ? `${who(by)}’s work: overwritten` : `${who(by)}’s ${fate === 'stale' ? 'outdated ' : ''}work`
+function Version({ write: { by, count, verdict }, next, box }: { write: Write; next: Write | undefined; box: Box }) {
+  const fate = next?.verdict === 'stale' ? 'lost' : verdict === 'stale' ? 'stale' : next ? 'earlier' : 'current'
+  const work = `${who(by)}’s work`
+  const bad = { stroke: 'var(--bad)', color: 'var(--bad)' }
+  const look = {
+    lost: { ...bad, text: `${work}: overwritten`, fill: 'none', dashed: true },
+    stale: { ...bad, text: `${who(by)}’s outdated work`, fill: 'var(--bad-soft)' },
+    earlier: { text: work, fill: 'none', stroke: 'var(--line)', weight: 400, color: 'var(--dim)' },
+    current: { text: [`${work}: ${plural(count, 'write')}`, work], fill: softOf(by), stroke: colorOf(by) },
+  }[fate]
   return (
-    <g transform={`translate(12 ${y})`} data-version={fate}>
-      <rect
-        {...{ width, height }}
-        rx={8}
-        fill={fate === 'stale' ? 'var(--bad-soft)' : fate === 'current' ? softOf(by) : 'none'}
-        stroke={isBad ? 'var(--bad)' : fate === 'current' ? colorOf(by) : 'var(--line)'}
-        strokeWidth={2}
-        strokeDasharray={fate === 'lost' ? '5 5' : undefined}
-      />
-      <Label
-        text={fate === 'current' ? [`${text}: ${plural(count, 'write')}`, text] : text}
-        x={width / 2}
-        y={height / 2}
-        width={width - 10}
-        size={17}
-        weight={fate === 'earlier' ? 400 : 640}
-        color={isBad ? 'var(--bad)' : fate === 'earlier' ? 'var(--dim)' : undefined}
-      />
+    <g data-version={fate}>
+      <Plate box={box} size={17} {...look} />
     </g>
   )
 }
-
-/** The highest token that the store has seen. */
-const Highest = ({ x, y, highest }: { x: number; y: number; highest: StoreView['writes'][number] | undefined }) =>
-  highest && (
-    <g transform={`translate(${x} ${y})`}>
-      <Key number={highest.number} color="var(--ink)" r={13} />
-    </g>
-  )

@@ -1,6 +1,6 @@
 import { m } from 'framer-motion'
 import { who } from '../../../../kit/index.ts'
-import { Label, memoByValue } from '../../../../ui/index.ts'
+import { Label, memoByValue, Stroke } from '../../../../ui/index.ts'
 import type { Queue, Ticket } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../colors.ts'
 
@@ -36,53 +36,23 @@ export const TicketMark = memoByValue(function TicketMark(props: TicketProps) {
   const note = noteOf(props)
   const isFilled = isLowest && !deleted
   const words = { x: (stub + width) / 2, width: width - stub - 8 }
-  const head = isFilled ? 'var(--on-strong)' : color
+  const digits = { x: stub / 2, y: height / 2, width: stub - 14, size: Math.min(38, height * 0.62), weight: 700 }
+  const shortName = number === null ? name : name.replace(/0+(?=\d+$)/, '')
+  const title = { y: height / 2 - 10, size: height > 56 ? 19 : 16, weight: 640, color: deleted ? color : undefined }
+  const gone = deleted && { weight: 640, color: 'var(--notice)' }
   return (
     <g role="img" aria-label={`${path}, ${note[0]}`} data-znode={name} data-deleted={deleted || undefined}>
       <title>{path}</title>
       <m.g initial={false} animate={{ rotate: deleted ? -3 : 0 }}>
         <path d={outline(width, height, 10)} fill={deleted ? 'var(--panel)' : softOf(owner)} />
         {isFilled && stub > 0 && <path d={outline(stub, height, isWide ? 0 : 10)} fill={color} />}
-        <path
-          d={outline(width, height, 10)}
-          fill="none"
-          stroke={color}
-          strokeWidth={2}
-          strokeDasharray={deleted ? '6 7' : undefined}
-        />
+        <Stroke d={outline(width, height, 10)} color={color} dash={deleted && '4 9'} />
         {stub > 0 && (isWide || !deleted) && (
-          <Label
-            text={String(number)}
-            x={stub / 2}
-            y={height / 2}
-            size={Math.min(38, height * 0.62)}
-            width={stub - 14}
-            weight={700}
-            color={head}
-          />
+          <Label text={`${number}`} {...digits} color={isFilled ? 'var(--on-strong)' : color} />
         )}
-        {stub < width && (
-          <Label
-            {...words}
-            text={name.replace(/0+(?=\d+$)/, (zeros) => (number === null ? zeros : ''))}
-            y={height / 2 - 10}
-            size={height > 56 ? 19 : 16}
-            weight={640}
-            color={deleted ? color : undefined}
-          />
-        )}
-        {stub < width && (
-          <Label
-            {...words}
-            text={note}
-            y={height / 2 + 12}
-            weight={deleted ? 640 : 400}
-            color={deleted ? 'var(--notice)' : undefined}
-          />
-        )}
-        {stub === width && deleted && (
-          <Label text="deleted" x={width / 2} y={height / 2} width={width - 6} weight={640} color="var(--notice)" />
-        )}
+        {stub < width && <Label {...words} text={shortName} {...title} />}
+        {stub < width && <Label {...words} text={note} y={height / 2 + 12} {...gone} />}
+        {stub === width && deleted && <Label text="deleted" x={width / 2} y={height / 2} width={width - 6} {...gone} />}
       </m.g>
     </g>
   )

@@ -2,6 +2,7 @@ import {
   type Box,
   clamp,
   type Layout,
+  middleOf,
   pathOf,
   type Point,
   type Room,
@@ -35,7 +36,7 @@ export function byUrgency(columns: readonly Column[], { queue: { tickets } }: Zo
   return columns.toSorted((a, b) => rank(a) - rank(b)).map(({ key }) => key)
 }
 
-export interface Cast {
+interface Cast {
   keys: readonly string[]
   urgent: readonly string[]
   servers: readonly string[]
@@ -80,12 +81,8 @@ export function layOutLocks({ width, height, narrow }: Room, { keys, urgent, ser
   const office = narrow ? { ...board, height: 56 } : { ...board, width: side + gap - 12 }
   const rail = { x: margin + side + gap + 12, y: top + (narrow ? 62 : 20) }
   const ticketWidth = isRoomy ? Math.min(240, step - 84) : Math.min(112, step - 44)
-  const ticket = {
-    x: isRoomy ? -34 : -ticketWidth / 2,
-    y: rail.y + 18,
-    width: ticketWidth,
-    height: top + board.height - rail.y - 28,
-  }
+  const ticketHeight = top + board.height - rail.y - 28
+  const ticket = { x: isRoomy ? -34 : -ticketWidth / 2, y: rail.y + 18, width: ticketWidth, height: ticketHeight }
   const ground = top + tall - (narrow ? 8 : hasStore ? 46 : 24)
   // Without a store, the timers are the subject.
   const r = tall > 380 && !narrow ? (hasStore || !isRoomy ? 21 : 32) : 16
@@ -95,17 +92,13 @@ export function layOutLocks({ width, height, narrow }: Room, { keys, urgent, ser
   const left = margin + side + gap + (inner - step * shown.length) / 2
   const xs = new Map(shown.map((key, i) => [key, left + step * i + (isRoomy ? 78 : step / 2)]))
   const storeTop = narrow ? tall + 24 : top + board.height + 14
-  const store = {
-    x: margin,
-    y: storeTop,
-    width: narrow ? board.width : side - 24,
-    height: (narrow ? height : top + tall - 8) - storeTop - 6,
-  }
+  const storeBottom = (narrow ? height : top + tall - 8) - 6
+  const store = { x: margin, y: storeTop, width: narrow ? board.width : side - 24, height: storeBottom - storeTop }
   const { robot, spots } = placeServers(office, servers, narrow)
   for (const [key, x] of xs)
     if (!key.startsWith('/'))
       spots.set(key, { x, y: head + worker.size / 2, width: worker.size * 0.56, height: worker.size })
-  if (hasStore) spots.set('store', { ...store, x: store.x + store.width / 2, y: store.y + store.height / 2 })
+  if (hasStore) spots.set('store', { ...store, ...middleOf(store) })
   const layout = { board, office, robot, rail, ticket, clock, worker, ground, store, xs, step, isRoomy, narrow, spots }
   return { ...layout, hasSideLetters: true, route: (from, to) => routeOf(layout, from, to) }
 }
@@ -115,10 +108,8 @@ function placeServers(office: Box, servers: readonly string[], narrow: boolean) 
   const across = Math.ceil(servers.length / rows)
   const left = narrow ? 112 : 8
   const pitch = Math.min(narrow ? 76 : 108, (office.width - left - 6) / across)
-  const robot = Math.min(
-    pitch - 3,
-    narrow ? 40 : (office.height - (rows > 1 ? 44 : 34)) / rows / (rows > 1 ? 1.05 : 1.24),
-  )
+  const tallest = rows > 1 ? (office.height - 44) / 2 / 1.05 : (office.height - 34) / 1.24
+  const robot = Math.min(pitch - 3, narrow ? 40 : tallest)
   const start = office.x + (narrow ? office.width - 6 - pitch * across : left)
   const spots = new Map<string, Spot>(
     servers.map((id, i) => {

@@ -1,4 +1,4 @@
-import { Card, Label, memoByValue } from '../../../../ui/index.ts'
+import { Card, Label, memoByValue, Plate } from '../../../../ui/index.ts'
 import { counterOf, epochOf, zxidText } from '../../protocol/data/zxid.ts'
 import type { Vote } from '../../protocol/messages.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
@@ -11,6 +11,8 @@ function historyOf({ zxid, peerEpoch }: Vote): string[] {
   return peerEpoch > epochOf(zxid) ? [`epoch ${peerEpoch}, ${text}`, text] : [text, text.replace(' ', '')]
 }
 
+const DROPPED = { stroke: 'var(--dim)', strokeWidth: 1, dashed: true, size: 16, weight: 600, color: 'var(--dim)' }
+
 interface BallotProps {
   ballot: NonNullable<ServerView['ballot']>
   width: number
@@ -22,40 +24,14 @@ interface BallotProps {
 /** A server's vote, with its top left corner at the origin: the candidate, and where that candidate's log ends. */
 export const Ballot = memoByValue(function Ballot({ ballot: { vote, dropped }, width, height, isRoomy }: BallotProps) {
   const text = { x: width / 2, width: width - 6, weight: 700 }
+  const was = dropped && [`was ${dropped.leader}: ${historyOf(dropped)[0]}`, `was ${dropped.leader}`]
+  const choice = [`I vote for ${vote.leader}`, vote.leader]
   return (
     <g data-ballot={vote.leader}>
-      {dropped !== null && isRoomy && (
-        <>
-          <rect
-            x={4}
-            y={-32}
-            width={width - 8}
-            height={26}
-            rx={8}
-            fill="var(--panel)"
-            stroke="var(--dim)"
-            strokeDasharray="4 4"
-          />
-          <Label
-            {...text}
-            text={[`was ${dropped.leader}: ${historyOf(dropped)[0]}`, `was ${dropped.leader}`]}
-            y={-19}
-            width={width - 16}
-            size={16}
-            weight={600}
-            color="var(--dim)"
-          />
-        </>
-      )}
+      {was && isRoomy && <Plate text={was} x={width / 2} y={-19} width={width - 8} height={26} {...DROPPED} />}
       <Card x={0} y={0} {...{ width, height }} rx={10} />
       <rect {...{ width, height }} rx={10} fill="none" stroke="var(--ink)" strokeWidth={2} />
-      <Label
-        {...text}
-        text={[`I vote for ${vote.leader}`, vote.leader]}
-        y={height * 0.26}
-        size={height > 60 ? 19 : 15}
-        weight={600}
-      />
+      <Label {...text} text={choice} y={height * 0.26} size={height > 60 ? 19 : 15} weight={600} />
       {width > 44 && <Label {...text} text={historyOf(vote)} y={height * 0.68} size={height * 0.38} />}
     </g>
   )

@@ -13,6 +13,7 @@ export function ZabLogs({ servers, layout }: { servers: readonly ServerView[]; l
   const committed = new Map(
     placed(servers.flatMap(({ log }) => log)).flatMap((one) => (one.committed ? [[one.place, one]] : [])),
   )
+  const cell = { width, height: box.height / length - 4 }
   const hasCommits = useShows('commits')
   const logs = servers.map(
     ({ id, log, snapshot, status }): Log => ({
@@ -34,13 +35,7 @@ export function ZabLogs({ servers, layout }: { servers: readonly ServerView[]; l
       {row(box, logs.length).map((lane) => (
         <rect key={lane.x} {...inset(lane, (lane.width - width) / 2 - 2, -2)} rx={12} fill="var(--panel)" />
       ))}
-      <Logs
-        {...{ logs, box, length }}
-        first={0}
-        direction="down"
-        cell={{ width, height: box.height / length - 4 }}
-        glides
-      />
+      <Logs {...{ logs, box, length, cell }} first={0} direction="down" glides />
     </>
   )
 }
@@ -52,15 +47,11 @@ const snapshotWords = (last: string) => ({
 
 function cellOf({ zxid, brief, text, committed, isSession, place }: Entry & { place: number }, hasCommits: boolean) {
   const number = zxidText(zxid)
+  const bare = number.replaceAll(/[() ]/g, '')
   return {
     id: String(zxid),
     place,
-    text: [
-      `${number}\u2002${brief}`,
-      ...(isSession ? [`${number} session`] : []),
-      number,
-      number.replaceAll(/[() ]/g, ''),
-    ],
+    text: [`${number}\u2002${brief}`, ...(isSession ? [`${number} session`] : []), number, bare],
     label: `${number} ${text}${hasCommits ? `, ${committed ? 'committed' : 'not committed'}` : ''}`,
     hue: epochOf(zxid),
     committed: committed || !hasCommits,

@@ -1,5 +1,5 @@
 import { capitalize } from '../../../../kit/index.ts'
-import { type Box, Label, memoByValue, middleOf, row } from '../../../../ui/index.ts'
+import { type Box, inset, memoByValue, Plate, row } from '../../../../ui/index.ts'
 import type { Phase, ServerView } from '../../view-model/view-types.ts'
 
 const PHASES: readonly Phase[] = ['election', 'discovery', 'synchronization', 'broadcast']
@@ -13,18 +13,8 @@ export const Phases = memoByValue(function Phases({ now, box }: { now: Phase; bo
   const shown = box.width > 560 ? PHASES : [now]
   return row(box, shown.length, 220).map((cell, i) => {
     const phase = shown[i] ?? now
-    const isNow = phase === now
-    return (
-      <g key={phase} data-phase={isNow ? phase : undefined}>
-        <rect {...cell} x={cell.x + 3} width={cell.width - 6} rx={14} fill={isNow ? 'var(--ink)' : 'none'} />
-        <Label
-          text={`${PHASES.indexOf(phase) + 1} ${capitalize(phase)}`}
-          {...middleOf(cell)}
-          width={cell.width - 12}
-          weight={isNow ? 640 : 400}
-          color={isNow ? 'var(--panel)' : undefined}
-        />
-      </g>
-    )
+    const text = `${PHASES.indexOf(phase) + 1} ${capitalize(phase)}`
+    const look = phase === now ? { fill: 'var(--ink)', color: 'var(--panel)' } : { fill: 'none', weight: 400 }
+    return <Plate key={phase} box={inset(cell, 3, 0)} rx={14} text={text} {...look} />
   })
 })

@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import { type Flying, who } from '../../../../kit/index.ts'
 import {
   Card,
@@ -13,8 +12,8 @@ import {
   SideBanner,
   SpeechBubble,
   StagePart,
-  type Standing,
   useAnswers,
+  useLayout,
   usePicture,
   useShows,
   useSpeeches,
@@ -24,7 +23,7 @@ import { moveTo } from '../../view-model/controls.ts'
 import type { ServerView, ZooView } from '../../view-model/view-types.ts'
 import { Robot } from '../marks.tsx'
 import { clientOf, lookOf, withWaitingPlaces } from '../messages.ts'
-import { type Sides, useSides } from '../sides.ts'
+import { orderedSides, type Sides } from '../sides.ts'
 import { Visitor, wordingOf } from '../Visitor.tsx'
 import { Ballot } from './Ballot.tsx'
 import { layOutZab, type ZabLayout } from './layout.ts'
@@ -44,26 +43,20 @@ function anyMessage(flight: Flying, layout: Layout) {
 /** A beat draws only the messages that carry something, in plain words. */
 function worded(flight: Flying, layout: Layout) {
   const look = anyMessage(flight, layout)
-  if (
-    look.text === undefined &&
-    (QUIET.has(flight.type) || clientOf(flight) === undefined || flight.type === 'Connect')
-  )
-    return null
-  return look
+  const isRoutine = QUIET.has(flight.type) || clientOf(flight) === undefined || flight.type === 'Connect'
+  return look.text === undefined && isRoutine ? null : look
 }
 
 export function ZabStage(props: LabProps<ZooView>) {
   const { view } = props
   const isFree = usePicture() === undefined
   const message = isFree ? anyMessage : worded
-  const sides = useSides(props.world)
-  const layOut = useCallback(
-    (room: Room, all: readonly Standing[]) => layOutZab(room, all, sides, isFree),
-    [sides, isFree],
-  )
+  const sides = orderedSides(props.world)
+  const inOrder = sides.flat().flatMap((id) => view.servers.filter((one) => one.id === id))
+  const layOut = useLayout(layOutZab, sides, isFree)
   const under = (layout: ZabLayout, room: Room) => (
     <>
-      <Indoors width={room.width} height={room.height} floor={layout.floor} panels={0} />
+      <Indoors {...room} floor={layout.floor} panels={0} />
       {view.servers.map((server) => (
         <LeaderLink key={server.id} server={server} />
       ))}
@@ -81,10 +74,7 @@ export function ZabStage(props: LabProps<ZooView>) {
       {(layout, { narrow }) => (
         <>
           <StagePart name="logs">
-            <ZabLogs
-              servers={sides.flat().flatMap((id) => view.servers.filter((one) => one.id === id))}
-              layout={layout}
-            />
+            <ZabLogs servers={inOrder} layout={layout} />
           </StagePart>
           {view.servers.map((server) => (
             <Member key={server.id} server={server} layout={layout} />
@@ -99,7 +89,7 @@ export function ZabStage(props: LabProps<ZooView>) {
           <StagePart name="phases" usually={!isFree}>
             <Phases now={phaseOf(view.servers)} box={layout.phases} />
           </StagePart>
-          <Clients of={props} layout={layout} narrow={narrow} />
+          <Clients {...props} {...{ layout, narrow }} />
         </>
       )}
     </Scene>
@@ -119,23 +109,16 @@ function Banners({ view, sides, layout: { log, step } }: { view: ZooView; sides:
   const voters = view.servers.filter(({ votes }) => votes)
   return sides.map((side) => {
     const up = voters.filter(({ id, status }) => side.includes(id) && status === 'up').length
-    const box = {
-      x: log.box.x + step * sides.flat().indexOf(side[0] ?? '') + 6,
-      y: 8,
-      width: step * side.length - 12,
-      height: 28,
-    }
+    const x = log.box.x + step * sides.flat().indexOf(side[0] ?? '')
+    const box = { x: x + 6, y: 8, width: step * side.length - 12, height: 28 }
     const title = `${up} of ${voters.length}`
-    if (lost && view.leader !== null && side.includes(view.leader))
-      return (
-        <SideBanner
-          key={side[0]}
-          box={box}
-          tone="bad"
-          title="✕ Lost"
-          says={[`${view.leader} leads without a write that was confirmed to ${who(lost.client)}`, 'a confirmed write']}
-        />
-      )
+    if (lost && view.leader !== null && side.includes(view.leader)) {
+      const says = [
+        `${view.leader} leads without a write that was confirmed to ${who(lost.client)}`,
+        'a confirmed write',
+      ]
+      return <SideBanner key={side[0]} {...{ box, says }} tone="bad" title="✕ Lost" />
+    }
     const words =
       up >= view.quorum
         ? ({ tone: 'good', says: ['a quorum: it can elect and commit', 'a quorum'] } as const)
@@ -149,15 +132,9 @@ function Notice({ byId, layout: { lobby }, narrow }: { byId: boolean; layout: Za
   const hasRule = useShows('rule')
   const hasOrder = useShows('order', false)
   const order = narrow ? 'epoch, then zxid, then id' : 'The highest wins'
-  const rule = {
-    text: byId
-      ? ['The highest id wins', 'Highest id wins']
-      : hasOrder
-        ? order
-        : ['The newest log wins', 'Newest log wins'],
-    weight: 700,
-    color: byId ? 'var(--notice)' : undefined,
-  }
+  const rule = byId
+    ? { text: ['The highest id wins', 'Highest id wins'], color: 'var(--notice)' }
+    : { text: hasOrder ? order : ['The newest log wins', 'Newest log wins'] }
   const width = lobby.width - 28
   const middle = { x: 16 + width / 2, width: width - 12 }
   const place = narrow
@@ -174,7 +151,7 @@ function Notice({ byId, layout: { lobby }, narrow }: { byId: boolean; layout: Za
         </>
       )}
       <StagePart name="rule">
-        <Label {...rule} {...place} />
+        <Label {...rule} {...place} weight={700} />
       </StagePart>
     </>
   )
@@ -202,19 +179,13 @@ function Member({ server, layout: { spots, robot, step, words, isRoomy } }: Memb
   const hasBallot = useShows('ballots') && ballot !== null
   const isClosed = status === 'up' && (phase !== 'broadcast' || server.patience !== null)
   const place = isRoomy ? ({ x: x - robot / 2, anchor: 'start' } as const) : { x }
+  const width = step - (isRoomy || step < 100 ? 6 : 24)
+  const look = isClosed ? { weight: 640, color: 'var(--notice)' } : { weight: role === 'leader' ? 640 : 400 }
   return (
     <>
       <Robot server={server} size={robot} color={hueColor(Math.max(1, epoch))} />
       {(isRoomy || !hasBallot) && (
-        <Label
-          {...place}
-          text={stateOf(server)}
-          y={words}
-          width={step - (isRoomy || step < 100 ? 6 : 24)}
-          size={16}
-          weight={role === 'leader' || isClosed ? 640 : 400}
-          color={isClosed ? 'var(--notice)' : undefined}
-        />
+        <Label text={stateOf(server)} {...place} y={words} width={width} size={16} {...look} />
       )}
     </>
   )
@@ -233,15 +204,7 @@ function HeldBallot({ server: { id, ballot }, layout: { spots, robot, isRoomy, l
 }
 
 /** The first clients. The one that waits, or that got the latest answer, has the bubble. */
-function Clients({
-  of: { view, dispatch },
-  layout,
-  narrow,
-}: {
-  of: LabProps<ZooView>
-  layout: ZabLayout
-  narrow: boolean
-}) {
+function Clients({ view, dispatch, layout, narrow }: LabProps<ZooView> & { layout: ZabLayout; narrow: boolean }) {
   const { speechOf, speakerOf } = useSpeeches(wordingOf())
   const hasWords = useShows('answers')
   const { clientSize: size, clientStep, lobby, wing } = layout
@@ -254,30 +217,22 @@ function Clients({
     const place = narrow
       ? ({ to: { x: spot.x + 16, y: spot.y }, side: 'right', size: 14 } as const)
       : { to: { x: spot.x, y: spot.y - size / 2 - 4 }, size: lobby.width > 220 ? 17 : 14 }
+    const within = wing === null ? lobby : { ...lobby, x: spot.x - wing / 2 - 4, width: wing + 8 }
+    const { id, server, phase } = client
+    const asked = server !== null && (phase === 'connected' ? { asks: server } : { tries: server })
+    const onAsk = (other: string) => {
+      const [move, connect] = moveTo(id, other)
+      dispatch(move, [connect])
+    }
     return (
-      <g key={client.id}>
+      <g key={id}>
         {wing === null || client.status !== 'up' ? (
           <Visitor {...{ client, mood, size }} room={clientStep} />
         ) : (
-          <Client
-            id={client.id}
-            name={who(client.id)}
-            mood={mood}
-            {...(client.server !== null &&
-              (client.phase === 'connected' ? { asks: client.server } : { tries: client.server }))}
-            onAsk={(server) => {
-              const [move, connect] = moveTo(client.id, server)
-              dispatch(move, [connect])
-            }}
-          />
+          <Client {...{ id, mood, onAsk }} name={who(id)} {...asked} />
         )}
         {speech && hasWords && (wing !== null || client === speaker) && (
-          <SpeechBubble
-            speech={speech}
-            {...place}
-            within={wing === null ? lobby : { ...lobby, x: spot.x - wing / 2 - 4, width: wing + 8 }}
-            {...(wing !== null && { maxWidth: wing + 8 })}
-          />
+          <SpeechBubble speech={speech} {...place} within={within} />
         )}
       </g>
     )

@@ -33,12 +33,8 @@ const MOST_CLIENTS = 3
 /** The room for the banners of the sides. */
 const BANNERS = 38
 
-export function layOutZab(
-  { width, height, narrow }: Room,
-  processes: readonly Standing[],
-  sides: Sides,
-  isFree: boolean,
-): ZabLayout {
+export function layOutZab(room: Room, sides: Sides, isFree: boolean, processes: readonly Standing[]): ZabLayout {
+  const { width, height, narrow } = room
   const servers = sides.flat()
   const clients = processes.filter(({ beside }) => beside !== null).slice(0, MOST_CLIENTS)
   const margin = narrow ? 6 : Math.max(12, (width - 1360) / 2)
@@ -48,22 +44,15 @@ export function layOutZab(
   const head = isFree ? BANNERS : 0
   const step = Math.min(380, inner / servers.length)
   const isRoomy = step >= 210
-  const robot = Math.min(
-    108,
-    (height - head) * (isRoomy ? 0.23 : 0.17),
-    step * (isRoomy ? 0.33 : isFree && !narrow ? 0.56 : 0.8),
-  )
+  const widest = step * (isRoomy ? 0.33 : isFree && !narrow ? 0.56 : 0.8)
+  const robot = Math.min(108, (height - head) * (isRoomy ? 0.23 : 0.17), widest)
   const top = head + clamp(height * (isFree ? 0.1 : 0.14), 44, 64)
   const left = margin + side + (inner - step * servers.length) / 2
   const logWidth = Math.min(250, step - (narrow ? 6 : isFree && isRoomy ? 58 : isFree ? 10 : 24))
   const xOf = (i: number) => left + step * (i + 0.5) - (isRoomy ? (logWidth - robot) / 2 : 0)
   const spots = new Map<string, Spot>(servers.map((id, i) => [id, { x: xOf(i), y: top + robot / 2, r: robot / 2 }]))
   const phases = { x: margin + side, y: height - 34, width: narrow ? 170 : inner, height: 28 }
-  const { people, ...lobby } = placeClients(
-    clients,
-    { width, height, narrow },
-    { margin, side, hasWings, bottom: phases.y },
-  )
+  const { people, ...lobby } = placeClients(clients, room, { margin, side, hasWings, bottom: phases.y })
   const { clientSize, ground } = lobby
   const logTop = top + robot + (isRoomy ? 30 : 62)
   const space = (narrow ? ground - clientSize - 8 : phases.y - 8) - logTop
@@ -78,19 +67,8 @@ export function layOutZab(
   const log = { box: { x: left, y: logTop, width: step * servers.length, height: space }, rows, width: logWidth }
   const floor = narrow ? ground - 12 : phases.y - 6
   const gaps = gapsOf(sides, { left, step, y: narrow ? top - 16 : top + robot * 0.7, top: 4, bottom: logTop + space })
-  return {
-    ...lobby,
-    ...gaps,
-    spots: new Map([...spots, ...people]),
-    route,
-    step,
-    robot,
-    isRoomy,
-    words: top + robot + 15,
-    floor,
-    log,
-    phases,
-  }
+  for (const [id, spot] of people) spots.set(id, spot)
+  return { ...lobby, ...gaps, spots, route, step, robot, isRoomy, words: top + robot + 15, floor, log, phases }
 }
 
 function placeClients(

@@ -10,17 +10,13 @@ export function LoadStage(props: LabProps<ZooView>) {
   const most = Math.max(...loads.map(({ writes }) => writes))
   const bar = (count: number) => ({ text: `${count}`, bar: { share: count / most, color: SERVER_COLOR } })
   const [first] = loads
+  const head = (kind: string) => ({ text: `For ${first?.clients} ${kind}`, color: 'var(--ink)' })
   return (
     <>
       <TableStage
         of={props}
         title={typeof result === 'string' ? result : first ? 'Messages to the busiest server' : 'Counting messages…'}
-        heads={
-          first && [
-            '',
-            ...['reads', 'writes'].map((kind) => ({ text: `For ${first.clients} ${kind}`, color: 'var(--ink)' })),
-          ]
-        }
+        heads={first && ['', head('reads'), head('writes')]}
         rows={loads.map(({ servers, reads, writes }) => ({ cells: [`${servers} servers`, bar(reads), bar(writes)] }))}
       />
       {result === null && <Awaited />}

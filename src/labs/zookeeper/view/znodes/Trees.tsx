@@ -10,7 +10,9 @@ import {
   Mark,
   Marks,
   memoByValue,
+  Plate,
   Presence,
+  Stroke,
   textWidth,
   useIsFreePlay,
 } from '../../../../ui/index.ts'
@@ -22,6 +24,9 @@ import { Bell } from '../marks.tsx'
 
 const HEADER = 32
 const MIN_ROW = 27
+const PADLOCK = 'M-6 -1h12v9h-12zM-3.5 -1v-3a3.5 3.5 0 0 1 7 0v3h-1.6v-3a1.9 1.9 0 0 0 -3.8 0v3z'
+const OLD_VALUE = { fill: 'var(--gold-soft)', stroke: 'var(--notice)', dashed: true }
+const VALUE = { fill: 'var(--teal)', stroke: 'var(--teal)', color: 'var(--on-strong)' }
 
 const titleOf = ({ id, isDown, write = null }: TreeProps['copies'][number]): string =>
   write === null || isDown ? `${id}’s copy${isDown ? ': down' : ''}` : `${id} has write ${write}`
@@ -42,11 +47,8 @@ export const Tree = memoByValue(function Tree({ card, copies, step, ...all }: Tr
   const [first = { id: 'n1', index: 0, x: 0, isDown: false }] = copies
   const own = step === null ? first : null
   const top = card.y + (own === null ? 6 : HEADER)
-  const { rows, more, pitch, size } = fit(
-    all,
-    card.y + card.height - top - 6,
-    step !== null ? Math.min(20, step / 7) : card.width / 11.5,
-  )
+  const largest = step !== null ? Math.min(20, step / 7) : card.width / 11.5
+  const { rows, more, pitch, size } = fit(all, card.y + card.height - top - 6, largest)
   const right = step === null ? card.x + card.width - 10 : first.x - step / 2
   const leftOf = ({ depth }: Row): number =>
     card.x + 12 + Math.min(Math.max(0, depth - (rows[0]?.depth ?? 0)), 3) * size
@@ -61,18 +63,16 @@ export const Tree = memoByValue(function Tree({ card, copies, step, ...all }: Tr
       <Sheet card={card} title={own && titleOf(own)} isOld={isOld} isBold={Boolean(own?.write)} />
       {!own?.isDown && (
         <Marks label={own === null ? 'Znodes' : `Znodes on ${own.id}`} ids={rows.map(({ path }) => path)}>
-          <path className="zk-branch" d={branches.join('')} />
+          <Stroke d={branches.join('')} color="var(--line-strong)" />
           <Presence>
             {rows.map((row, i) => {
               const copy = own === null ? undefined : (row.copies[own.index] ?? null)
+              const label = labelOf(row, copy)
+              const onPress = () => ask?.({ type: 'item', process: first.id, name: row.path })
               return (
                 <Appear key={row.path} x={leftOf(row)} y={yOf(i)} falls>
-                  <Mark
-                    id={row.path}
-                    label={labelOf(row, copy)}
-                    onPress={() => ask?.({ type: 'item', process: first.id, name: row.path })}
-                  >
-                    <title>{labelOf(row, copy)}</title>
+                  <Mark id={row.path} {...{ label, onPress }}>
+                    <title>{label}</title>
                     <Znode {...{ row, copy, size }} room={right - leftOf(row)} />
                   </Mark>
                 </Appear>
@@ -106,20 +106,12 @@ function OnDisk({ card, copies, step }: Pick<TreeProps, 'card' | 'copies' | 'ste
 function Sheet({ card, title, isOld, isBold }: { card: Box; isBold: boolean; title: string | null; isOld: boolean }) {
   const line = { y: card.y + 18, size: isBold ? 20 : 16 }
   const hasRoom = textWidth(`${title ?? ''} behind`, line.size) + 34 < card.width
+  const look = isBold ? { weight: 700 } : { color: 'var(--dim)' }
   return (
     <>
       <Card {...card} rx={14} />
       {isOld && <rect {...card} rx={14} fill="none" stroke="var(--notice)" strokeWidth={2.5} />}
-      {title !== null && (
-        <Label
-          {...line}
-          text={title}
-          x={card.x + 14}
-          anchor="start"
-          width={card.width - 24}
-          {...(isBold ? { weight: 700 } : { color: 'var(--dim)' })}
-        />
-      )}
+      <Label {...line} text={title ?? ''} x={card.x + 14} anchor="start" width={card.width - 24} {...look} />
       {isOld && hasRoom && (
         <Label {...line} text="behind" x={card.x + card.width - 12} anchor="end" weight={640} color="var(--notice)" />
       )}
@@ -153,33 +145,16 @@ function Znode({ row, copy, room, size }: { row: Row; copy: Copy | null | undefi
   const kind = row.owner === null ? (row.mode === 'persistent' ? '' : row.mode) : 'ephemeral'
   const note = copy === null ? (row.deleted ? 'deleted' : 'not here yet') : row.deleted ? 'still here' : kind
   const used = width + 8 + (copy?.data ? textWidth(copy.data, size) + size + 6 : 0) + (copy?.watchers.length ?? 0) * 28
+  const look =
+    copy === null
+      ? { stroke: colorOf(row.owner), dashed: true }
+      : { fill: softOf(row.owner), stroke: row.owner === null ? undefined : colorOf(row.owner) }
+  const color = copy === null ? 'var(--dim)' : undefined
   return (
     <>
-      <rect
-        y={-size * 0.85}
-        width={width}
-        height={size * 1.7}
-        rx={8}
-        fill={copy === null ? 'var(--panel)' : softOf(row.owner)}
-        stroke={row.owner === null && copy !== null ? 'none' : colorOf(row.owner)}
-        strokeWidth={2}
-        strokeDasharray={copy === null ? '5 5' : undefined}
-      />
-      <text
-        className="mono"
-        x={8}
-        y={size * 0.34}
-        style={{ fontSize: size, fill: copy === null ? 'var(--dim)' : undefined }}
-      >
-        {name}
-      </text>
-      {padlock > 0 && (
-        <path
-          transform={`translate(${width - 15} -1)`}
-          d="M-6 -1h12v9h-12zM-3.5 -1v-3a3.5 3.5 0 0 1 7 0v3h-1.6v-3a1.9 1.9 0 0 0 -3.8 0v3z"
-          fill="var(--dim)"
-        />
-      )}
+      <Plate x={width / 2} width={width} height={size * 1.7} {...look} />
+      <Label className="mono" text={name} x={8} anchor="start" weight={500} {...{ size, color }} />
+      {padlock > 0 && <path transform={`translate(${width - 15} -1)`} d={PADLOCK} fill="var(--dim)" />}
       <g transform={`translate(${width + 6} 0)`}>{copy && <Value {...{ copy, size }} room={room - width - 6} />}</g>
       {copy !== undefined && used + textWidth(note, 14) < room && (
         <Label text={note} x={used} anchor="start" size={14} color="var(--dim)" />
@@ -189,47 +164,20 @@ function Znode({ row, copy, room, size }: { row: Row; copy: Copy | null | undefi
 }
 
 /** A znode's data on one server, and the watches on it. An old value is dashed. */
-function Value({
-  copy,
-  room,
-  size,
-  centred = false,
-}: {
-  copy: Copy | null
-  room: number
-  size: number
-  centred?: boolean
-}) {
+function Value({ copy, room, size, centred }: { copy: Copy | null; room: number; size: number; centred?: boolean }) {
   if (copy === null) return <circle r={6} fill="none" stroke="var(--dim)" strokeDasharray="3 3" />
   const bells = copy.watchers.slice(0, room > 130 ? 3 : 1)
   const pad = room > 50 ? size : 4
   const text = fitLine(copy.data, Math.max(12, room - bells.length * 24 - pad), size)
   const width = text === '' ? 0 : textWidth(text, size) + pad
-  const color = copy.old ? 'var(--notice)' : 'var(--teal)'
+  const plate = { x: width / 2, width, height: size * 1.7, rx: size * 0.85, ...(copy.old ? OLD_VALUE : VALUE) }
+  const firstBell = width + Math.max(14, size * 0.8)
   return (
     <g transform={centred ? `translate(${-(width + bells.length * 24) / 2} 0)` : undefined}>
-      {width > 0 && (
-        <rect
-          y={-size * 0.85}
-          width={width}
-          height={size * 1.7}
-          rx={size * 0.85}
-          fill={copy.old ? 'var(--gold-soft)' : color}
-          stroke={color}
-          strokeWidth={2}
-          strokeDasharray={copy.old ? '4 3' : undefined}
-        />
-      )}
+      {width > 0 && <Plate {...plate} text={text} size={size} />}
       {text === '' && centred && <circle r={4} fill="var(--dim)" />}
-      <Label text={text} x={width / 2} size={size} weight={640} color={copy.old ? undefined : 'var(--on-strong)'} />
       {bells.map((client, i) => (
-        <Bell
-          key={client}
-          x={width + Math.max(14, size * 0.8) + 24 * i}
-          y={0}
-          r={Math.max(11, size * 0.7)}
-          client={client}
-        />
+        <Bell key={client} x={firstBell + 24 * i} y={0} r={Math.max(11, size * 0.7)} client={client} />
       ))}
     </g>
   )

@@ -1,30 +1,30 @@
-import { useCallback } from 'react'
 import { type Flying, plural } from '../../../../kit/index.ts'
 import {
   add,
+  Blocked,
   Bubble,
   Indoors,
   Label,
   type LabProps,
+  type Layout,
   linesOf,
   pathOf,
-  type Layout,
   type Room,
   routeIn,
   Scene,
   StagePart,
-  type Standing,
+  Stroke,
   useIsFreePlay,
+  useLayout,
   useShows,
-  Blocked,
   useSpeeches,
 } from '../../../../ui/index.ts'
 import { counterOf } from '../../protocol/data/zxid.ts'
 import type { ClientView, ZooView } from '../../view-model/view-types.ts'
 import { colorOf, SERVER_COLOR } from '../colors.ts'
-import { Robot, SessionClock } from '../marks.tsx'
+import { Line, Robot, SessionClock } from '../marks.tsx'
 import { clientOf, lookOf, withWaitingPlaces } from '../messages.ts'
-import { useSides } from '../sides.ts'
+import { orderedSides } from '../sides.ts'
 import { Visitor, wordingOf } from '../Visitor.tsx'
 import { layOutZnodes, type ZnodesLayout } from './layout.ts'
 import { Tree } from './Trees.tsx'
@@ -43,16 +43,10 @@ export function ZnodesStage(props: LabProps<ZooView>) {
   const { view } = props
   const { rows, moreRows } = view
   const hasNumbers = useShows('numbers', false)
-  const sides = useSides(props.world)
-  const layOut = useCallback((room: Room, all: readonly Standing[]) => layOutZnodes(room, all, sides), [sides])
+  const layOut = useLayout(layOutZnodes, orderedSides(props.world))
   const under = (layout: ZnodesLayout, room: Room) => (
     <>
-      <Indoors
-        width={room.width}
-        height={room.height}
-        floor={layout.floor}
-        panels={room.narrow ? 0 : room.height * 0.2}
-      />
+      <Indoors {...room} floor={layout.floor} panels={room.narrow ? 0 : room.height * 0.2} />
       <Delays flights={props.world.flights} layout={layout} />
       {view.clients.map((client) => (
         <Connection key={client.id} client={client} layout={layout} />
@@ -101,14 +95,10 @@ function Connection({ client: { id, server, phase, isAhead }, layout }: { client
   const route = server === null || phase === 'closed' ? null : routeIn(layout, id, server)
   if (route === null) return null
   if (isAhead) return <Blocked route={route} share={0.9} />
-  const d = pathOf(route, 0, 1, 10)
   return (
-    <path
-      className={phase === 'connected' ? 'zk-stroke' : 'zk-stroke zk-silent'}
-      d={d}
-      style={{ color: colorOf(id) }}
-      opacity={0.7}
-    />
+    <g opacity={0.7}>
+      <Line d={pathOf(route, 0, 1, 10)} client={id} isSilent={phase !== 'connected'} />
+    </g>
   )
 }
 
@@ -122,20 +112,13 @@ function Delays({ flights, layout }: { flights: readonly Flying[]; layout: Znode
   return [...links].map(([link, route], i) => {
     if (route === null) return null
     const { x, y } = layout.tray === null ? add(route(0.42), { x: 0, y: 1 }, 33) : { ...layout.tray, y: 16 }
+    const words = isNamed
+      ? { text: [`delayed for ${link.split(' ')[1]}`, 'delayed'], width: 2 * x - 8 }
+      : { text: 'delayed' }
     return (
-      <g key={link} style={{ color: 'var(--fault)' }} data-delayed={link}>
-        <path className="zk-stroke" d={pathOf(route)} strokeDasharray="2 8" />
-        {i === 0 && (
-          <Label
-            text={isNamed ? [`delayed for ${link.split(' ')[1]}`, 'delayed'] : 'delayed'}
-            width={isNamed ? 2 * x - 8 : undefined}
-            x={x}
-            y={y}
-            weight={640}
-            size={16}
-            color="var(--fault)"
-          />
-        )}
+      <g key={link}>
+        <Stroke d={pathOf(route)} color="var(--fault)" width={3} dash="2 8" />
+        {i === 0 && <Label {...words} {...{ x, y }} weight={640} size={16} color="var(--fault)" />}
       </g>
     )
   })
@@ -159,13 +142,9 @@ function Clients({ view, layout, room }: { view: ZooView; layout: ZnodesLayout; 
     const seen = client.seen === 0 ? 'I have seen no write' : `I have seen write ${counterOf(client.seen)}`
     const numbered = hasNumbers && (said || hasBubbles) ? { ...said, text: seen } : said
     const words = hasEvents && client.events > 0 ? events : !hasBubbles && hasEvents ? null : numbered
+    const mouth = { x: spot.x + size * 0.26, y: spot.y - size * 0.26 }
     const place = hasBubbles
-      ? ({
-          to: { x: spot.x + size * 0.26, y: spot.y - size * 0.26 },
-          side: 'right',
-          shift: size * 0.14,
-          size: step > 340 ? 18 : 14,
-        } as const)
+      ? ({ to: mouth, side: 'right', shift: size * 0.14, size: step > 340 ? 18 : 14 } as const)
       : { to: { x: spot.x, y: spot.y - size / 2 }, size: 14, tail: 7 }
     return (
       <g key={id}>

@@ -5,11 +5,12 @@ import {
   clamp,
   type Layout,
   type Point,
+  reversed,
   type Room,
   type Route,
-  straight,
   type Spot,
   type Standing,
+  straight,
 } from '../../../../ui/index.ts'
 import { gapsOf, type Sides } from '../sides.ts'
 
@@ -31,11 +32,8 @@ export interface ZnodesLayout extends Layout {
 
 const MIN_STEP = 265
 
-export function layOutZnodes(
-  { width, height, narrow }: Room,
-  processes: readonly Standing[],
-  sides: Sides,
-): ZnodesLayout {
+export function layOutZnodes(room: Room, sides: Sides, processes: readonly Standing[]): ZnodesLayout {
+  const { width, height, narrow } = room
   const servers = sides.flat()
   const margin = narrow ? 8 : Math.max(12, (width - 1360) / 2)
   const inner = width - 2 * margin
@@ -76,19 +74,14 @@ export function layOutZnodes(
     const finish = spots.get(to)
     if (start === undefined || finish === undefined) return null
     if (a < 0) return around(start, finish)
-    if (b < 0) return (share: number) => around(finish, start)(1 - share)
+    if (b < 0) return reversed(around(finish, start))
     const end = (i: number, other: number) => ({ x: robotX(i) + Math.sign(other - i) * robot * 0.3, y: top - 6 })
     return arcOver(end(a, b), end(b, a), top - (Math.abs(a - b) > 1 ? 22 : 30))
   }
   const tray = isShared ? { x: margin + names / 2, y: 44 } : null
   const floor = clientTop + clientSize * 0.8
-  const gaps = gapsOf(sides, {
-    left: left + (isShared ? 0 : 2),
-    step,
-    y: isShared ? top - 16 : top + robot + 34,
-    top: 4,
-    bottom: height,
-  })
+  const scissors = isShared ? { left, y: top - 16 } : { left: left + 2, y: top + robot + 34 }
+  const gaps = gapsOf(sides, { ...scissors, step, top: 4, bottom: height })
   return { spots, route, cards, isShared, step, robot, clientStep, clientSize, hasBubbles, floor, tray, ...gaps }
 }
 
