@@ -1,9 +1,9 @@
-import { useCallback } from 'react'
 import type { ProcessId } from '../../../kit/index.ts'
 import {
   arcOver,
   type Box,
   Indoors,
+  inset,
   Label,
   type LabProps,
   type LookOf,
@@ -15,6 +15,8 @@ import {
   row,
   Scene,
   Server,
+  Stroke,
+  useLayout,
 } from '../../../ui/index.ts'
 import { isRemote } from '../protocol/hosts/dhcp.ts'
 import { hostsOf } from '../protocol/hosts/host.ts'
@@ -37,7 +39,7 @@ const look: LookOf = ({ payload, from }) => ({ text: payload ?? undefined, color
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 400 } : { width: 800, height: 290 })
 
 /** One row, or on a phone the servers above the others. A remote host stands behind a wall. */
-function layOut(ids: readonly ProcessId[], { width, height, narrow }: Room) {
+function layOut({ width, height, narrow }: Room, ids: readonly ProcessId[]) {
   const size = Math.round(narrow ? 62 : Math.min(110, height * 0.28))
   const lines = narrow ? [ids.filter((id) => id in SERVERS), ids.filter((id) => !(id in SERVERS))] : [ids]
   const floor = height - (narrow ? 104 : Math.max(96, height * 0.28))
@@ -60,44 +62,14 @@ function layOut(ids: readonly ProcessId[], { width, height, narrow }: Room) {
 /** The demonstrations: the discovery token, DHCP, and two publishers. */
 export function Hosts(props: LabProps<DiscoveryView>) {
   const { demo, hosts } = props.view
-  const layout = useCallback((room: Room) => layOut(hostsOf(demo), room), [demo])
+  const layout = useLayout(layOut, hostsOf(demo))
   return (
     <Scene
       {...props}
       {...{ layout, least }}
       label="The hosts of the demonstration"
       message={look}
-      under={({ floor, wall, route, size }, { width, height, narrow }) => (
-        <>
-          <Indoors {...{ width, height, floor }} wall="wall-cool" panels={size * 0.7} />
-          {wall && (
-            <>
-              <rect
-                x={wall.x - 5}
-                y={narrow ? floor - 120 : 0}
-                width={10}
-                height={narrow ? 120 : floor}
-                fill="var(--scene-wood)"
-              />
-              <Label
-                text={['Another zone: no broadcast leaves it', 'Another zone']}
-                x={wall.x + wall.width / 2}
-                y={floor - size * 1.6 - 8}
-                width={wall.width - 20}
-                lines={2}
-                weight={640}
-              />
-            </>
-          )}
-          {hosts.map(({ id, given, stage }) => {
-            const from = given?.from ?? (stage === 'member' ? 'token' : '')
-            const wire = route(from, id)
-            return (
-              wire && <path key={id} className="sd-link" data-open d={pathOf(wire)} style={{ stroke: colorOf(from) }} />
-            )
-          })}
-        </>
-      )}
+      under={(laid, room) => <Backdrop {...laid} {...{ room, hosts }} />}
     >
       {({ spots, size }) =>
         hosts.map((host) => (
@@ -105,6 +77,26 @@ export function Hosts(props: LabProps<DiscoveryView>) {
         ))
       }
     </Scene>
+  )
+}
+
+type BackdropProps = ReturnType<typeof layOut> & { room: Room; hosts: readonly HostView[] }
+
+/** The room, and a link to each host from the server that has answered it. */
+function Backdrop({ room, hosts, floor, wall, route, size }: BackdropProps) {
+  const top = room.narrow ? floor - 120 : 0
+  const sign = { text: ['Another zone: no broadcast leaves it', 'Another zone'], lines: 2, weight: 640 }
+  return (
+    <>
+      <Indoors {...room} floor={floor} wall="wall-cool" panels={size * 0.7} />
+      {wall && <rect x={wall.x - 5} y={top} width={10} height={floor - top} fill="var(--scene-wood)" />}
+      {wall && <Label {...sign} box={inset(wall, 10)} y={floor - size * 1.6 - 8} />}
+      {hosts.map(({ id, given, stage }) => {
+        const from = given?.from ?? (stage === 'member' ? 'token' : '')
+        const wire = route(from, id)
+        return wire && <Stroke key={id} d={pathOf(wire)} color={colorOf(from)} opacity={0.4} />
+      })}
+    </>
   )
 }
 
@@ -130,20 +122,13 @@ const Host = memoByValue(function Host({ host, size, width }: { host: HostView; 
   const isGood = GOOD.includes(stage)
   const isBad = BAD.includes(stage)
   const face = isGood ? 'happy' : isBad ? 'worried' : stage === 'asking' ? 'calling' : 'calm'
-  const color = isBad ? 'var(--fault)' : isGood ? 'var(--ok)' : undefined
+  const look = (isGood || isBad) && { weight: 640, color: isBad ? 'var(--fault)' : 'var(--ok)' }
   return (
     <Server id={id} label={`${name} ${id}: ${lines.join(', ')}`}>
       <Machine {...{ size, face }} color={colorOf(id)} text={id} />
       <Label text={name} y={size / 2 + 20} width={width} size={20} weight={700} />
       {lines.map((line, i) => (
-        <Label
-          key={line}
-          text={line}
-          y={size / 2 + 43 + 20 * i}
-          {...{ width, color }}
-          size={16}
-          weight={color ? 640 : 400}
-        />
+        <Label key={line} text={line} y={size / 2 + 43 + 20 * i} width={width} size={16} {...look} />
       ))}
     </Server>
   )

@@ -2,6 +2,7 @@ import { who } from '../../../kit/index.ts'
 import { DataTable, type LabProps } from '../../../ui/index.ts'
 import { RESULT_TEXT } from '../protocol/callers/caller.ts'
 import { TITLES } from '../protocol/config.ts'
+import type { Result } from '../protocol/messages.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
 import { useRace } from './race/use-race.ts'
@@ -15,7 +16,6 @@ export function ComparePanel(props: Props) {
     <DataTable
       caption="One of three instances dies, in one run for each topic"
       rows={lanes}
-      rowKey={(row) => row.lookup}
       rowMarks={(row) => ({ 'data-selected': row.lookup === props.view.lookup || undefined })}
       columns={[
         { cell: (row) => TITLES[row.lookup] },
@@ -40,7 +40,6 @@ export function CatalogPanel({ view }: Props) {
       <DataTable
         caption={view.lookup === 'hardcoded' ? 'Addresses in the code' : `Instances of foo, at index ${view.index}`}
         rows={view.source}
-        rowKey={({ address }) => address}
         columns={[
           { title: 'Address', mono: true, cell: ({ address }) => address },
           { title: 'Listed as', cell: ({ status }) => status },
@@ -51,7 +50,6 @@ export function CatalogPanel({ view }: Props) {
         <DataTable
           caption="Configuration and leader"
           rows={view.keys}
-          rowKey={({ key }) => key}
           columns={[
             { title: 'Key', mono: true, cell: ({ key }) => key },
             { title: 'Value', cell: ({ value }) => value },
@@ -63,22 +61,18 @@ export function CatalogPanel({ view }: Props) {
 }
 
 export function CallersPanel({ view: { callers, balancers } }: Props) {
+  const lastOf = (results: readonly Result[]) => results.map((one) => RESULT_TEXT[one]).at(-1) ?? 'none'
   const rows = [...callers, ...balancers].flatMap(({ id, list, age }) => list.map((entry) => ({ id, age, ...entry })))
   return (
     <DataTable
       caption="Each address list, beside the truth"
       dense
       rows={rows}
-      rowKey={({ id, address }) => `${id} ${address}`}
       columns={[
         { title: 'Held by', cell: ({ id }) => who(id) },
         { title: 'Address', mono: true, cell: ({ address }) => address },
         { title: 'Copied', cell: ({ age }) => (age === null ? 'at the start' : `${age} s ago`) },
-        {
-          title: 'Last request',
-          cell: ({ results, ejected }) =>
-            ejected ? 'ejected' : (results.map((one) => RESULT_TEXT[one]).at(-1) ?? 'none'),
-        },
+        { title: 'Last request', cell: ({ results, ejected }) => (ejected ? 'ejected' : lastOf(results)) },
         { title: 'In fact', cell: ({ stale }) => (stale ? 'gone' : 'running') },
       ]}
     />
@@ -91,7 +85,6 @@ export function AgentsPanel({ view: { instances } }: Props) {
       caption="A full sync makes the catalogue’s row equal to the agent’s"
       dense
       rows={instances.flatMap(({ agent }) => agent ?? [])}
-      rowKey={({ id }) => id}
       rowMarks={({ own, listed }) => ({ 'data-selected': own !== listed || undefined })}
       columns={[
         { title: 'Agent', cell: ({ id }) => id },
@@ -109,7 +102,6 @@ export function LoadPanel({ view: { instances, callers, balancers, servers } }: 
       <DataTable
         caption="Load on the instances, since each started"
         rows={instances}
-        rowKey={({ id }) => id}
         columns={[
           { title: 'Instance', cell: ({ id }) => id },
           { title: 'Requests served', align: 'end', cell: ({ served }) => served },
@@ -118,7 +110,6 @@ export function LoadPanel({ view: { instances, callers, balancers, servers } }: 
       <DataTable
         caption="Load on the registry"
         rows={balancers.length > 0 ? balancers : callers}
-        rowKey={({ id }) => id}
         footer={`Log entries since the last snapshot: ${servers.map(({ id, entries }) => `${id} ${entries}`).join(', ')}`}
         columns={[
           { title: 'From', cell: ({ id }) => who(id) },

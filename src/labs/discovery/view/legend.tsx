@@ -1,4 +1,4 @@
-import { Machine, type Sign } from '../../../ui/index.ts'
+import { Cross, Machine, type Sign } from '../../../ui/index.ts'
 import { Pile } from './street/Requests.tsx'
 import { ENVELOPE, HEART, HELPER } from './street/routes.ts'
 
@@ -9,12 +9,12 @@ export const legend: readonly Sign[] = [
   },
   { sign: <Pile x={0} y={14} width={56} count={6} />, says: 'The failed requests at an address.' },
   {
-    sign: <Machine size={40} color={HELPER} text="" face="calm" status="up" />,
+    sign: <Machine size={40} color={HELPER} />,
     says: 'On a roof, the machine’s agent; its ring runs out at the next health check. On a list, a registry server.',
   },
   { sign: <path d={HEART} fill={HELPER} />, says: 'A sign of life, or the renewal of a lease.' },
   {
-    sign: <path className="sd-cross" d="M-5-5l10 10m0-10l-10 10" />,
+    sign: <Cross x={0} y={0} r={5} width={2.5} />,
     says: 'A stale address: it is still listed, but nothing serves foo there.',
   },
 ]

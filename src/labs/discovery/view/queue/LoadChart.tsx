@@ -1,5 +1,5 @@
 import { type Micros, seconds } from '../../../../kit/index.ts'
-import { type Box, Card, inset, Label } from '../../../../ui/index.ts'
+import { type Box, Card, inset, Label, Plate } from '../../../../ui/index.ts'
 import { TALLIED_SECONDS } from '../../protocol/callers/retries.ts'
 import type { Tally } from '../../protocol/state.ts'
 import type { LoadView } from '../../view-model/view-types.ts'
@@ -21,18 +21,20 @@ export function LoadChart(props: { load: LoadView; box: Box; workTime: Micros; f
   const unit = (base - y - font * (narrow ? 4.4 : 2.6)) / most
   const text = { size: font, anchor: 'start', weight: 660 } as const
   const key = narrow ? { x, y: y + font * 2.2 } : { x: x + font * 14, y: y + font * 0.6 }
+  const head = { ...text, y: y + font * 0.6 }
+  const limit = base - capacity * unit
+  // The names of the rows stand left of the bars, or on a phone above and below them.
+  const limitAt = narrow ? { x: x + width, y: key.y } : { x: left - 8, y: limit }
+  const answeredAt = narrow
+    ? { x, y: base + font * 2.8 }
+    : ({ x: left - 8, y: base + font * 1.1, anchor: 'end' } as const)
+  const limitText = `${narrow ? '- - ' : ''}capacity ${Number(capacity.toFixed(1))}`
+  const color = failed > 0 ? 'var(--warn)' : 'var(--dim)'
   return (
     <>
       <Card {...box} rx={14} />
-      <Label text="Requests in each second" x={x} y={y + font * 0.6} {...text} />
-      <Label
-        text={`${failed} failed for good`}
-        x={x + width}
-        y={y + font * 0.6}
-        {...text}
-        anchor="end"
-        color={failed > 0 ? 'var(--warn)' : 'var(--dim)'}
-      />
+      <Label text="Requests in each second" {...head} x={x} />
+      <Label text={`${failed} failed for good`} {...head} x={x + width} anchor="end" color={color} />
       {tallies.some(({ retries }) => retries > 0) && <Key {...key} font={font} />}
       <path d={`M${left} ${base}H${x + width}`} style={{ stroke: 'var(--line-strong)' }} />
       {tallies.map((tally, i) => (
@@ -40,26 +42,9 @@ export function LoadChart(props: { load: LoadView; box: Box; workTime: Micros; f
           <Second {...{ tally, pitch, unit, capacity, font }} />
         </g>
       ))}
-      {capacity > 0 && (
-        <>
-          <path d={`M${left} ${base - capacity * unit}H${x + width}`} style={CAPACITY} />
-          <Label
-            text={`${narrow ? '- - ' : ''}capacity ${Number(capacity.toFixed(1))}`}
-            x={narrow ? x + width : left - 8}
-            y={narrow ? key.y : base - capacity * unit}
-            {...text}
-            anchor="end"
-          />
-        </>
-      )}
-      <Label
-        text="answered in time"
-        x={narrow ? x : left - 8}
-        y={base + font * (narrow ? 2.8 : 1.1)}
-        {...text}
-        anchor={narrow ? 'start' : 'end'}
-        color="var(--ok)"
-      />
+      {capacity > 0 && <path d={`M${left} ${limit}H${x + width}`} style={CAPACITY} />}
+      {capacity > 0 && <Label text={limitText} {...text} {...limitAt} anchor="end" />}
+      <Label text="answered in time" {...text} {...answeredAt} color="var(--ok)" />
     </>
   )
 }
@@ -69,30 +54,15 @@ function Second(props: { tally: Tally } & Record<'pitch' | 'unit' | 'capacity' |
   const { fresh, retries, answered } = tally
   const bar = { x: -pitch * 0.38, width: pitch * 0.76, rx: 2 }
   const sent = fresh + retries
+  const top = Math.max(sent, (capacity - sent) * unit < font * 1.3 ? capacity : 0) * unit
+  const [fill, color] = answered === 0 ? ['var(--gold-soft)', 'var(--warn)'] : ['var(--green-soft)', 'var(--ok)']
   return (
     <>
-      {' '}
       <rect {...bar} y={-sent * unit} height={retries * unit} style={RETRIES} />
       <rect {...bar} y={-fresh * unit} height={fresh * unit} style={FRESH} />
-      <Label
-        text={`${sent}`}
-        y={-Math.max(sent, (capacity - sent) * unit < font * 1.3 ? capacity : 0) * unit - font * 0.7}
-        size={font}
-      />
-      <rect
-        {...bar}
-        y={font * 0.3}
-        height={font * 1.6}
-        rx={5}
-        style={{ fill: answered === 0 ? 'var(--gold-soft)' : 'var(--green-soft)' }}
-      />
-      <Label
-        text={`${answered}`}
-        y={font * 1.1}
-        size={font}
-        weight={700}
-        color={answered === 0 ? 'var(--warn)' : 'var(--ok)'}
-      />
+      <Label text={`${sent}`} y={-top - font * 0.7} size={font} />
+      <Plate y={font * 1.1} width={bar.width} height={font * 1.6} rx={5} fill={fill} />
+      <Label text={`${answered}`} y={font * 1.1} size={font} weight={700} color={color} />
     </>
   )
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3'
 import { useState } from 'react'
 import { type Micros, SECOND, seconds } from '../../../../kit/index.ts'
 import { Label, type LabProps, type Room, Scene } from '../../../../ui/index.ts'
@@ -39,7 +40,7 @@ function Bars({ race: { lanes, delays, problem }, room: { width, height, narrow 
   const legend = narrow ? { x: 16, y: 58 } : { x: right + 24, y: (top + bottom) / 2 - 24 }
   const sizeOf = (time: Micros | null) => ((bottom - top) * (time ?? 0)) / (LONGEST + delays.checkInterval)
   const step = (right - left) / lanes.length
-  const average = lanes.reduce((sum, { dropped }) => sum + (dropped ?? 0), 0) / lanes.length
+  const average = sum(lanes, ({ dropped }) => dropped) / lanes.length
   const axis = { y: bottom + 16, size: narrow ? 14 : 16 }
   if (lanes.length === 0)
     return (
@@ -47,14 +48,11 @@ function Bars({ race: { lanes, delays, problem }, room: { width, height, narrow 
         <Label text={problem ?? 'Running…'} x={width / 2} y={height / 2} />
       </g>
     )
+  const level = `M${left} ${bottom - sizeOf(average)}H${right}M${legend.x} ${legend.y}h16`
+  const key = { x: legend.x + 24, anchor: 'start', size: 16 } as const
   return (
     <g data-stage-part="waits">
-      <path
-        d={`M${left} ${bottom - sizeOf(average)}H${right}M${legend.x} ${legend.y}h16`}
-        stroke="var(--ink)"
-        strokeWidth={2}
-        strokeDasharray="6 4"
-      />
+      <path d={level} stroke="var(--ink)" strokeWidth={2} strokeDasharray="6 4" />
       {lanes.map(({ dropped, noticed }, i) => {
         const bar = { x: left + step * (i + 0.12), width: step * 0.76, rx: 3 }
         const y = bottom - sizeOf(dropped)
@@ -70,17 +68,9 @@ function Bars({ race: { lanes, delays, problem }, room: { width, height, narrow 
       })}
       <rect {...STALE} x={legend.x} y={legend.y + 16} width={16} height={16} rx={3} />
       <rect {...UNNOTICED} x={legend.x} y={legend.y + 40} width={16} height={16} rx={3} />
-      {[`average ${timeText(average)}`, 'wait for the rewrite', 'until the registry knows'].map((text, i) => (
-        <Label
-          key={text}
-          text={text}
-          x={legend.x + 24}
-          y={legend.y + 24 * i}
-          anchor="start"
-          size={16}
-          weight={i === 0 ? 700 : 400}
-        />
-      ))}
+      <Label {...key} text={`average ${timeText(average)}`} y={legend.y} weight={700} />
+      <Label {...key} text="wait for the rewrite" y={legend.y + 24} />
+      <Label {...key} text="until the registry knows" y={legend.y + 48} />
       <Label {...axis} text="a rewrite" x={left} anchor="start" />
       <Label {...axis} text="when f2 dies →" x={(left + right) / 2} weight={700} />
       <Label {...axis} text="next rewrite" x={right} anchor="end" />

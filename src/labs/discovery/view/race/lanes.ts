@@ -21,12 +21,8 @@ export function lanesOf(view: DiscoveryView): Lane[] {
     marks: toll.checks.filter((one) => one.address === address).map(({ at, passed }) => ({ at, isBad: !passed })),
   })
   if (outage === null) return []
-  const requests: Lane = {
-    kind: 'requests',
-    name: 'Failed requests',
-    note: `${failed.count} in all`,
-    marks: failed.times.map((at) => ({ at, isBad: true })),
-  }
+  const failures = failed.times.map((at) => ({ at, isBad: true }))
+  const requests: Lane = { kind: 'requests', name: 'Failed requests', note: `${failed.count} in all`, marks: failures }
   if (lookup === 'balancer')
     return [
       ...instances.map(({ address }) => checksOf(address, `every ${timeText(CHECK_EVERY)}`)),
@@ -49,11 +45,7 @@ export function lanesOf(view: DiscoveryView): Lane[] {
 
 function copyWordsOf({ lookup, delays }: DiscoveryView) {
   if (lookup === 'configured') return { name: 'Rewrites', note: `every ${timeText(delays.fileEvery)}`, copy: 'file' }
-  if (lookup === 'dns')
-    return {
-      name: 'Lookups',
-      note: `TTL now ${timeText(delays.dnsTtl)}`,
-      copy: delays.dnsTtl === 0 ? 'last answer' : 'cache',
-    }
+  const copy = delays.dnsTtl === 0 ? 'last answer' : 'cache'
+  if (lookup === 'dns') return { name: 'Lookups', note: `TTL now ${timeText(delays.dnsTtl)}`, copy }
   return { name: 'Registry’s answers', note: 'at each change', copy: 'list' }
 }

@@ -3,8 +3,8 @@ import {
   Bubble,
   Label,
   Machine,
-  memoByValue,
   Person,
+  Plate,
   Server,
   SpeechBubble,
   StagePart,
@@ -19,11 +19,9 @@ import type { DiscoveryView, ListView } from '../../view-model/view-types.ts'
 import { SOURCES, timeText } from '../../view-model/words.ts'
 import { describeList } from '../describe.ts'
 import { type Line, List } from './List.tsx'
-import { type Booth, NAMES, type Street } from './places.ts'
+import { type Booth, type Drawn, NAMES, type Street } from './places.ts'
 import { Pile } from './Requests.tsx'
 import { HELPER } from './routes.ts'
-
-type Drawn = { view: DiscoveryView; street: Street }
 
 const TITLES: Record<Lookup, readonly string[]> = {
   hardcoded: ['In the code'],
@@ -32,18 +30,15 @@ const TITLES: Record<Lookup, readonly string[]> = {
   dns: ['Cached answer', 'Cache'],
   watch: ['Address list', 'List'],
 }
+const NAME = { size: 17, least: 15, weight: 680 }
 const MATERIALS: Partial<Record<Lookup, 'stone' | 'paper'>> = { hardcoded: 'stone', configured: 'paper' }
 
 const linesOf = ({ list }: ListView, showsOpen: boolean): Line[] =>
-  list.map(({ address, stale, ejected, pause, open }) => ({
-    address,
-    state: ejected ? 'out' : stale ? 'stale' : 'used',
-    wait: ejected
-      ? [`ejected for ${pause} s`, 'ejected', `${pause} s`]
-      : showsOpen
-        ? [`${processAt(address)}: ${open} open`]
-        : undefined,
-  }))
+  list.map(({ address, stale, ejected, pause, open }) => {
+    if (ejected) return { address, state: 'out', wait: [`ejected for ${pause} s`, 'ejected', `${pause} s`] }
+    const wait = showsOpen ? [`${processAt(address)}: ${open} open`] : undefined
+    return { address, state: stale ? 'stale' : 'used', wait }
+  })
 
 /** The registry's list counts down for a machine or an instance that has gone silent. */
 function waitOf({ instances }: DiscoveryView, address: string, isFree: boolean): string[] | undefined {
@@ -77,27 +72,16 @@ export function Booths({ view: { callers, balancers, lookup, toll, delays }, str
       (isCaller && balancers.length > 0 && toll.outage?.endedAt === null && one.failed > 0)
     const label = describeList(one)
     const isEmpty = keepsNothing && one.refresh?.seconds === 0
+    const name = isCaller ? TITLES[lookup] : [status === 'down' ? 'No list' : 'Instances']
+    const title = hasIndex ? [`Copy of index ${one.index}`, `Index ${one.index}`] : name
+    const contents = isEmpty
+      ? { lines: [], countdown: { text: ['nothing cached', 'empty'], share: 0 } }
+      : { lines: linesOf(one, hasOpen && !isCaller), countdown: hasCountdown ? countdownOf(one, lookup) : null }
+    const outage = status === 'down' ? (isCaller ? 'down' : `${id} is down`) : null
     return (
       <g key={id}>
         <StagePart name="lists">
-          <List
-            sheet={booth.sheet}
-            title={
-              hasIndex
-                ? [`Copy of index ${one.index}`, `Index ${one.index}`]
-                : isCaller
-                  ? TITLES[lookup]
-                  : status === 'down'
-                    ? ['No list']
-                    : ['Instances']
-            }
-            lines={isEmpty ? [] : linesOf(one, hasOpen && !isCaller)}
-            material={MATERIALS[lookup]}
-            countdown={
-              isEmpty ? { text: ['nothing cached', 'empty'], share: 0 } : hasCountdown ? countdownOf(one, lookup) : null
-            }
-            outage={status === 'down' ? (isCaller ? 'down' : `${id} is down`) : null}
-          />
+          <List sheet={booth.sheet} material={MATERIALS[lookup]} {...{ title, outage }} {...contents} />
         </StagePart>
         <Figure {...{ id, status, label, booth, isCaller, isWorried }} below={street.road + NAMES / 2} />
         {!isCaller && status === 'down' && (
@@ -124,19 +108,19 @@ export function Verdict({ street: { booths, narrow }, now }: { street: Street; n
   return !narrow && y > 70 && <SpeechBubble to={{ x: booth.x, y }} size={15} {...{ within, speech }} />
 }
 
-const Figure = memoByValue(function Figure(
-  props: Pick<ListView, 'id' | 'status'> & {
-    label: string
-    booth: Booth
-    isCaller: boolean
-    isWorried: boolean
-    below: number
-  },
-) {
-  const { id, status, label, booth, isCaller, isWorried, below } = props
+interface FigureProps extends Pick<ListView, 'id' | 'status'> {
+  label: string
+  booth: Booth
+  isCaller: boolean
+  isWorried: boolean
+  below: number
+}
+
+function Figure({ id, status, label, booth, isCaller, isWorried, below }: FigureProps) {
   const { size, sheet, width } = booth
   const name = isCaller ? [`${castName(id)}, caller`, castName(id)] : ['Load balancer', 'Balancer']
   const middle = isCaller ? booth.x : (Math.min(booth.x - size / 4, sheet.x) + sheet.x + sheet.width) / 2
+  const room = Math.min(width - 16, 2 * middle - 4)
   return (
     <>
       <Server {...{ id, label }}>
@@ -149,18 +133,10 @@ const Figure = memoByValue(function Figure(
         )}
         {isCaller && <StatusBadge x={size * 0.2} y={-size * 0.45} />}
       </Server>
-      <Label
-        text={name}
-        x={middle}
-        y={booth.y + below}
-        width={Math.min(width - 16, 2 * middle - 4)}
-        size={17}
-        least={15}
-        weight={680}
-      />
+      <Label text={name} x={middle} y={booth.y + below} width={room} {...NAME} />
     </>
   )
-})
+}
 
 /** The registry or its DNS: its servers on top of its catalogue. */
 export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged: boolean; isFrozen: boolean }) {
@@ -173,13 +149,15 @@ export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged:
   const isDown = servers.every(({ status }) => status === 'down')
   const ttl = `TTL ${timeText(delays.dnsTtl)}`
   const x = source.x + source.width / 2
-  const foot = source.y + source.height
+  const posts = [-1, 1].map((side) => `M${x + (side * source.width) / 3} ${source.y + source.height}V${grounds[0]}`)
+  const name = lookup === 'dns' ? ['Registry’s DNS', 'DNS'] : SOURCES[lookup]
+  const [watcher, ...others] = view.callers
+  const isWatched = lookup === 'watch' && isMerged && !street.narrow && others.length === 0 && watcher?.isWaiting
+  const bubble = { to: { x: x - size * 0.55, y: source.y - size * 0.55 }, size: 14, color: HELPER }
+  const awaited = hasIndex ? `index > ${watcher?.index}` : 'a change'
   return (
     <>
-      <path
-        className="sd-post"
-        d={`M${x - source.width / 3} ${foot}V${grounds[0]}M${x + source.width / 3} ${foot}V${grounds[0]}`}
-      />
+      <path d={posts.join('')} stroke="var(--scene-wood)" strokeWidth={7} />
       <List
         sheet={source}
         title={isFrozen && !isDown ? ['No majority'] : lookup === 'dns' ? [`foo, ${ttl}`, ttl] : title}
@@ -193,25 +171,8 @@ export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged:
       {(isMerged ? servers.slice(0, 1) : servers).map(({ id, leads }) => (
         <Keeper key={id} {...{ id, leads, size, isMerged }} />
       ))}
-      {lookup === 'watch' && isMerged && !street.narrow && view.callers.length === 1 && view.callers[0]?.isWaiting && (
-        <Bubble
-          to={{ x: x - size * 0.55, y: source.y - size * 0.55 }}
-          side="left"
-          size={14}
-          color={HELPER}
-          title="Ada waits for"
-          text={hasIndex ? `index > ${view.callers[0].index}` : 'a change'}
-        />
-      )}
-      <Label
-        text={lookup === 'dns' ? ['Registry’s DNS', 'DNS'] : SOURCES[lookup]}
-        width={source.width}
-        least={15}
-        x={x}
-        y={grounds[0] + road + NAMES / 2}
-        size={17}
-        weight={680}
-      />
+      {isWatched && <Bubble {...bubble} side="left" title="Ada waits for" text={awaited} />}
+      <Label text={name} box={source} y={grounds[0] + road + NAMES / 2} {...NAME} />
     </>
   )
 }
@@ -220,19 +181,11 @@ function OnCloud({ view: { servers }, street: { spots, server: size, narrow } }:
   const first = spots.get(servers[0]?.id ?? '')
   const last = spots.get(servers.at(-1)?.id ?? '')
   if (first === undefined || last === undefined) return null
-  const left = first.x - size * 0.7
-  const y = first.y + size / 2
+  const height = narrow ? 18 : 22
+  const cloud = { x: first.x - size * 0.7, y: first.y + size / 2 - 2, width: last.x - first.x + size * 1.4, height }
   return (
     <>
-      <rect
-        x={left}
-        y={y - 2}
-        width={last.x + size * 0.7 - left}
-        height={narrow ? 18 : 22}
-        rx={11}
-        fill="var(--panel)"
-      />
-      <Label text="Registry" x={(first.x + last.x) / 2} y={y + (narrow ? 7 : 9)} size={narrow ? 13 : 15} weight={680} />
+      <Plate box={cloud} rx={11} text="Registry" size={narrow ? 13 : 15} weight={680} />
       {servers.map(({ id, leads }) => (
         <Keeper key={id} {...{ id, leads, size }} isMerged={false} />
       ))}
@@ -240,20 +193,11 @@ function OnCloud({ view: { servers }, street: { spots, server: size, narrow } }:
   )
 }
 
-const Keeper = memoByValue(function Keeper(
-  props: Pick<DiscoveryView['servers'][number], 'id' | 'leads'> & { size: number; isMerged: boolean },
-) {
-  const { id, leads, size, isMerged } = props
+function Keeper({ id, leads, size, isMerged }: { id: string; leads: boolean; size: number; isMerged: boolean }) {
   return (
     <Server id={id} label={`${id}, registry ${leads ? 'leader' : 'server'}`}>
-      <Machine
-        size={size}
-        color={HELPER}
-        face="calm"
-        text={isMerged || size < 30 ? '' : id}
-        crowned={leads && !isMerged}
-      />
+      <Machine size={size} color={HELPER} text={isMerged || size < 30 ? '' : id} crowned={leads && !isMerged} />
       {isMerged && <path className="sd-badge" transform={`scale(${size / 100})`} d="M-11 14h22m-22 7h22m-22 7h14" />}
     </Server>
   )
-})
+}

@@ -1,9 +1,6 @@
-import { memo } from 'react'
 import { obstacle } from '../../../../kit/index.ts'
 import {
   clamp,
-  type Face,
-  hueColor,
   Label,
   type LabProps,
   Machine,
@@ -15,12 +12,11 @@ import {
   usePicture,
 } from '../../../../ui/index.ts'
 import { generationAt, processAt } from '../../protocol/rules.ts'
-import { hueOf } from '../../view-model/hue.ts'
 import { shownBalancer } from '../../view-model/reach.ts'
 import type { DiscoveryView, InstanceView } from '../../view-model/view-types.ts'
 import { describeInstance } from '../describe.ts'
 import { Agent, Lamps } from './Checks.tsx'
-import { Chip } from './List.tsx'
+import { Chip, colorOf } from './List.tsx'
 import { type House, NAMES, type Street } from './places.ts'
 import { Tally, Waiting } from './Requests.tsx'
 import { roofOf } from './routes.ts'
@@ -49,6 +45,9 @@ export function Houses({ view, street, world, dispatch }: HousesProps) {
         const isOpen = instance?.running === true
         const isCutOff =
           instance?.status === 'up' && sender !== undefined && obstacle(world, sender.id, instance.id) !== null
+        const open = balancers[0]?.list.find((one) => one.address === address)?.open ?? 0
+        // The time to the next sync is not drawn, and would draw the agent again.
+        const agent = instance?.agent && { ...instance.agent, syncIn: null }
         return (
           <g key={address} data-plot={address}>
             <Shop {...{ house, address, isOpen }} />
@@ -61,19 +60,11 @@ export function Houses({ view, street, world, dispatch }: HousesProps) {
               </StagePart>
             )}
             <StagePart name="open" usually={false}>
-              <Waiting
-                {...{ house, address }}
-                count={balancers[0]?.list.find((one) => one.address === address)?.open ?? 0}
-              />
+              <Waiting {...{ house, address }} count={open} />
             </StagePart>
-            {instance?.agent && street.hasAgents && (
+            {agent && street.hasAgents && (
               <StagePart name="agents">
-                <Agent
-                  agent={{ ...instance.agent, syncIn: null }}
-                  size={street.small}
-                  house={house}
-                  every={delays.checkInterval}
-                />
+                <Agent {...{ agent, house }} size={street.small} every={delays.checkInterval} />
               </StagePart>
             )}
           </g>
@@ -84,16 +75,10 @@ export function Houses({ view, street, world, dispatch }: HousesProps) {
   )
 }
 
-const NewAddress = ({ house, address }: { house: House; address: string }) => (
-  <Label
-    text={['new address', 'new']}
-    x={house.x}
-    y={roofOf(house).y - 12}
-    width={house.cell}
-    weight={680}
-    color={hueColor(hueOf(address))}
-  />
-)
+function NewAddress({ house, address }: { house: House; address: string }) {
+  const place = { x: house.x, y: roofOf(house).y - 12, width: house.cell }
+  return <Label text={['new address', 'new']} {...place} weight={680} color={colorOf(address)} />
+}
 
 const Shop = memoByValue(function Shop({ house, address, isOpen }: { house: House; address: string; isOpen: boolean }) {
   const { x, y, width, height, gable, robot } = house
@@ -108,12 +93,7 @@ const Shop = memoByValue(function Shop({ house, address, isOpen }: { house: Hous
       .map((i) => `M${left - 2 + i * stripe} ${eave}v${drop}a${stripe / 2} 5 0 0 0 ${stripe} 0v${-drop}z`)
       .join('')
   return (
-    <g
-      className="sd-shop"
-      data-open={isOpen}
-      transform={`translate(${x} ${y})`}
-      style={{ color: hueColor(hueOf(address)) }}
-    >
+    <g className="sd-shop" data-open={isOpen} transform={`translate(${x} ${y})`} style={{ color: colorOf(address) }}>
       <rect className="sd-wall" x={left} y={-height} width={width} height={height} />
       <rect className="sd-door" x={left + width * 0.08} y={eave} width={width * 0.84} height={-eave} />
       <path className="sd-roof" d={`M${left - 1} ${2 - height}L0 ${2 - height - gable}L${1 - left} ${2 - height}z`} />
@@ -126,51 +106,47 @@ const Shop = memoByValue(function Shop({ house, address, isOpen }: { house: Hous
   )
 })
 
-const Tenant = memo(
-  function Tenant(props: { house: House; address: string; instance: InstanceView | null; isAlone: boolean }) {
-    const { house, address, instance, isAlone } = props
-    const id = processAt(address)
-    const looks = { size: house.robot, color: hueColor(hueOf(address)), ...(house.robot >= 70 && { fontSize: 20 }) }
-    if (instance === null)
-      return (
-        <g transform={`translate(${house.x} ${house.y - house.robot / 2})`} aria-hidden="true" opacity={0.6}>
-          <Machine {...looks} text={house.robot < 40 ? '' : 'old'} face="calm" status="down" />
-        </g>
-      )
-    const { running, status, trouble, served } = instance
-    const face: Face =
-      trouble !== null || isAlone ? 'worried' : served === 0 && generationAt(address) > 0 ? 'asleep' : 'happy'
-    const restart = !running && status === 'up' ? replacement(id) : undefined
-    return (
-      <Server {...{ id, restart }} label={describeInstance(instance)} data={{ 'data-running': running }}>
-        <Machine {...looks} text={house.robot < 30 ? '' : id} face={face} status={running ? status : 'down'} />
-      </Server>
-    )
-  },
-  (a, b) => a.house === b.house && a.isAlone === b.isAlone && looksOf(a.instance) === looksOf(b.instance),
-)
+type TenantProps = { house: House; address: string; instance: InstanceView | null; isAlone: boolean }
 
-const looksOf = (one: InstanceView | null): string => `${one?.status} ${one?.trouble} ${one?.served === 0}`
+function Tenant({ house, address, instance, isAlone }: TenantProps) {
+  const id = processAt(address)
+  const looks = { size: house.robot, color: colorOf(address), ...(house.robot >= 70 && { fontSize: 20 }) }
+  if (instance === null)
+    return (
+      <g aria-hidden="true" opacity={0.6}>
+        <Machine
+          {...looks}
+          x={house.x}
+          y={house.y - house.robot / 2}
+          text={house.robot < 40 ? '' : 'old'}
+          status="down"
+        />
+      </g>
+    )
+  const { running, status, trouble, served } = instance
+  const face = trouble !== null || isAlone ? 'worried' : served === 0 && generationAt(address) > 0 ? 'asleep' : 'happy'
+  const restart = !running && status === 'up' ? replacement(id) : undefined
+  return (
+    <Server {...{ id, restart }} label={describeInstance(instance)} data={{ 'data-running': running }}>
+      <Machine {...looks} text={house.robot < 30 ? '' : id} face={face} status={running ? status : 'down'} />
+    </Server>
+  )
+}
 
 /** A dead instance can be started again here. */
 function Vacant({ house, mover, onPress }: { house: House; mover: string | undefined; onPress(id: string): void }) {
   const { x, y, width, height } = house
+  const text = mover ? `Start a new ${mover} here` : 'free plot'
   const plot = (
     <>
       <rect className="sd-vacant" x={-width / 2} y={-height} width={width} height={height} rx={8} />
-      <Label
-        text={mover ? `Start a new ${mover} here` : 'free plot'}
-        y={-height / 2}
-        width={Math.min(96, width - 8)}
-        lines={3}
-        color="var(--dim)"
-      />
+      <Label text={text} y={-height / 2} width={Math.min(96, width - 8)} lines={3} color="var(--dim)" />
     </>
   )
   return mover === undefined ? (
     <g transform={`translate(${x} ${y})`}>{plot}</g>
   ) : (
-    <Mark id="vacant" label={`Start a new ${mover} here`} at={house} onPress={() => onPress(mover)}>
+    <Mark id="vacant" label={text} at={house} onPress={() => onPress(mover)}>
       {plot}
     </Mark>
   )

@@ -1,4 +1,16 @@
-import { Appear, Card, hueColor, hueSoft, Label, memoByValue, Presence } from '../../../../ui/index.ts'
+import { range } from 'd3'
+import {
+  Appear,
+  Card,
+  Cross,
+  hueColor,
+  hueSoft,
+  Label,
+  memoByValue,
+  Presence,
+  type Size,
+  Stroke,
+} from '../../../../ui/index.ts'
 import { numberOf, processAt } from '../../protocol/rules.ts'
 import { hueOf } from '../../view-model/hue.ts'
 import { COUNTDOWN, type Sheet } from './places.ts'
@@ -24,24 +36,25 @@ interface ListProps {
 
 const addressWordings = (address: string): string[] => [address, address.replace(/^10\.0/, '…')]
 
+export const colorOf = (address: string): string => hueColor(hueOf(address))
+
 /** A list of addresses, with a fixed line for each instance. */
 export const List = memoByValue(function List({ sheet, title, lines, material, countdown, outage }: ListProps) {
   const { x, y, width, height, head, pitch, slots } = sheet
   const pad = width > 120 ? 10 : 4
   const inner = width - 2 * pad
   const slotY = (slot: number) => head + pitch * (slot + 0.5)
+  const rules = range(slots).map((slot) => `M${pad + 8} ${slotY(slot)}h${inner - 16}`)
   const slotOf = ({ address }: Line) => Math.min(slots, numberOf(processAt(address))) - 1
   return (
-    <g transform={`translate(${x} ${y})`} className="sd-list" data-material={material}>
+    <g transform={`translate(${x} ${y})`} className="sd-list">
       <Backing {...{ width, height, material }} />
       <Label text={title} x={width / 2} y={head / 2 + 1} width={width - 8} size={16} weight={680} />
       {outage ? (
         <Label text={outage} x={width / 2} y={(head + height) / 2 - 4} width={inner} lines={2} {...DOWN} />
       ) : (
         <>
-          {Array.from({ length: slots }, (_, slot) => (
-            <path key={slot} className="sd-slot" d={`M${pad + 8} ${slotY(slot)}h${inner - 16}`} />
-          ))}
+          <path d={rules.join('')} stroke="var(--line-strong)" strokeWidth={2} strokeDasharray="3 5" />
           <Presence>
             {lines.map((line) => (
               <Appear key={line.address} x={width / 2} y={slotY(slotOf(line))} falls>
@@ -76,30 +89,21 @@ function Backing({ width, height, material }: Pick<Sheet, 'width' | 'height'> & 
   )
 }
 
-export function Chip({ address, state, wait, width, height }: Line & { width: number; height: number }) {
-  const hue = hueOf(address)
+export function Chip({ address, state, wait, width, height }: Line & Size) {
   const hasSign = state === 'stale' && width > 96
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(8, height / 3) }
+  const words = {
+    x: hasSign ? -8 : 0,
+    width: width - (hasSign ? 22 : 4),
+    size: Math.min(18, Math.floor(height * 0.66)),
+  }
+  const ink = state === 'out' ? 'var(--dim)' : `color-mix(in srgb, ${colorOf(address)} 70%, var(--ink))`
   return (
-    <g className="sd-chip" data-address={address} data-state={state} data-stale={state === 'stale' || undefined}>
-      <rect
-        {...{ x: -width / 2, y: -height / 2, width, height }}
-        rx={Math.min(8, height / 3)}
-        fill={hueSoft(hue)}
-        stroke={hueColor(hue)}
-        strokeDasharray={wait && '5 4'}
-      />
-      <Label
-        text={wait ?? addressWordings(address)}
-        x={hasSign ? -8 : 0}
-        width={width - (hasSign ? 22 : 4)}
-        size={Math.min(18, Math.floor(height * 0.66))}
-        weight={620}
-        color={
-          wait ? 'var(--ink)' : state === 'out' ? 'var(--dim)' : `color-mix(in srgb, ${hueColor(hue)} 70%, var(--ink))`
-        }
-      />
-      {hasSign && <path className="sd-cross" d={`M${width / 2 - 17} -4l8 8m0-8l-8 8`} />}
-      {state === 'out' && !wait && <path className="sd-strike" d={`M${6 - width / 2} 0h${width - 12}`} />}
+    <g className="sd-chip" data-state={state} data-stale={state === 'stale' || undefined}>
+      <rect {...box} fill={hueSoft(hueOf(address))} stroke={colorOf(address)} strokeDasharray={wait && '5 4'} />
+      <Label text={wait ?? addressWordings(address)} {...words} weight={620} color={wait ? undefined : ink} />
+      {hasSign && <Cross x={width / 2 - 13} y={0} r={4} width={2.5} />}
+      {state === 'out' && !wait && <Stroke d={`M${6 - width / 2} 0h${width - 12}`} color="var(--ink)" width={1.5} />}
     </g>
   )
 }

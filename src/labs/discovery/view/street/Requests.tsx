@@ -1,37 +1,42 @@
+import { range, sum } from 'd3'
 import { memo } from 'react'
-import { clamp, hueColor, Label, type Point, useIsFreePlay, useShows } from '../../../../ui/index.ts'
+import { clamp, Label, type Point, useIsFreePlay, useShows } from '../../../../ui/index.ts'
 import { generationAt, processAt } from '../../protocol/rules.ts'
-import { hueOf } from '../../view-model/hue.ts'
 import type { DiscoveryView, InstanceView } from '../../view-model/view-types.ts'
 import type { House } from './places.ts'
 import { ENVELOPE } from './routes.ts'
+import { colorOf } from './List.tsx'
+
+function Envelope({ x, y, scale, turn = 0 }: Point & { scale: number; turn?: number }) {
+  return <path d={ENVELOPE} transform={`translate(${x} ${y}) rotate(${turn}) scale(${scale})`} />
+}
 
 /** The unanswered requests, in a row on the roof. */
 export function Waiting({ house, address, count }: { house: House; address: string; count: number }) {
   const step = house.width / Math.max(4, count)
-  return Array.from({ length: count }, (_, i) => (
-    <path
-      key={i}
-      d={ENVELOPE}
-      fill={hueColor(hueOf(address))}
-      transform={`translate(${house.x + (i - (count - 1) / 2) * step} ${house.y - house.height - step * 0.4}) scale(${step / 26})`}
-    />
-  ))
+  return (
+    <g transform={`translate(${house.x} ${house.y - house.height})`} fill={colorOf(address)}>
+      {range(count).map((i) => (
+        <Envelope key={i} x={(i - (count - 1) / 2) * step} y={-step * 0.4} scale={step / 26} />
+      ))}
+    </g>
+  )
 }
 
 const retriedAt = ({ callers }: DiscoveryView, address: string): number =>
-  callers.flatMap(({ list }) => list).reduce((sum, one) => sum + (one.address === address ? one.retried : 0), 0)
+  sum(callers, ({ list }) => list.find((one) => one.address === address)?.retried)
 
-/** What became of the requests to one address. */
-export function Tally(props: {
+interface TallyProps {
   view: DiscoveryView
   house: House
   address: string
   instance: InstanceView | null
   isCutOff: boolean
   below: number
-}) {
-  const { view, house, address, instance, isCutOff, below } = props
+}
+
+/** What became of the requests to one address. */
+export function Tally({ view, house, address, instance, isCutOff, below }: TallyProps) {
   const plain = instance?.running === false ? 'dead' : isCutOff ? 'cut off' : null
   const trouble = (useIsFreePlay() ? plain : null) ?? (instance === null ? 'gone' : instance.trouble)
   // The tries go by a request's first address, and these counts by its last.
@@ -54,14 +59,8 @@ export function Tally(props: {
 
 function tallyOf(instance: InstanceView | null, trouble: string | null, failed: number, retried: number) {
   const served = instance?.served ?? 0
-  if (failed > 0) {
-    const count = `${failed} failed`
-    return {
-      text: [`${trouble ?? `${served} served`}, ${count}`, count, `${failed} ✕`],
-      color: 'var(--warn)',
-      weight: 680,
-    }
-  }
+  const failures = [`${trouble ?? `${served} served`}, ${failed} failed`, `${failed} failed`, `${failed} ✕`]
+  if (failed > 0) return { text: failures, color: 'var(--warn)', weight: 680 }
   if (retried > 0) return { text: [`${retried} retried`, `${retried} ↻`], color: 'var(--notice)', weight: 680 }
   if (trouble !== null) return { text: [trouble], color: 'var(--fault)', weight: 680 }
   const isNew = generationAt(instance?.address ?? '') > 0
@@ -76,20 +75,13 @@ export const Pile = memo(function Pile({ x, y, width, count }: Point & { width: 
   const base = Math.max(3, Math.ceil((Math.sqrt(8 * drawn + 1) - 1) / 2))
   const scale = clamp(width / 84, 0.55, 0.9)
   const step = Math.min(21 * scale, (width * 1.1) / base)
-  const places = Array.from({ length: base }, (_, level) =>
-    Array.from({ length: base - level }, (__, i) => ({
-      x: (i - (base - level - 1) / 2) * step,
-      y: -level * 10 * scale,
-    })),
-  ).flat()
+  const places = range(base).flatMap((level) =>
+    range(base - level).map((i) => ({ x: (i - (base - level - 1) / 2) * step, y: -level * 10 * scale })),
+  )
   return (
     <g className="sd-pile" transform={`translate(${x} ${y - 8 * scale})`} aria-hidden="true">
       {[...places.slice(0, drawn).entries()].map(([i, at]) => (
-        <path
-          key={i}
-          d={ENVELOPE}
-          transform={`translate(${at.x} ${at.y}) rotate(${((i * 37) % 40) - 20}) scale(${scale})`}
-        />
+        <Envelope key={i} {...at} turn={((i * 37) % 40) - 20} scale={scale} />
       ))}
     </g>
   )

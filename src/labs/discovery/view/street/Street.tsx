@@ -1,4 +1,4 @@
-import { memo, useCallback } from 'react'
+import { memo } from 'react'
 import {
   Cloud,
   Label,
@@ -6,12 +6,13 @@ import {
   onDemand,
   Outdoors,
   pathOf,
-  type Room,
   Scene,
   StagePart,
+  Stroke,
   Tree,
   useInputs,
   useIsFreePlay,
+  useLayout,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
@@ -20,10 +21,10 @@ import { quorate } from '../../view-model/reach.ts'
 import type { DiscoveryView } from '../../view-model/view-types.ts'
 import { Booths, Source, Verdict } from './Booths.tsx'
 import { Houses } from './Houses.tsx'
-import type { StreetLayout } from './places.ts'
+import type { Drawn, StreetLayout } from './places.ts'
 import { type Cast, leastRoom, layoutOf } from './layout.ts'
 import { Roads } from './Roads.tsx'
-import { looksFor } from './routes.ts'
+import { HELPER, looksFor } from './routes.ts'
 import { Rules, Tries } from './Rules.tsx'
 
 const Strip = onDemand(async () => (await import('./Strip.tsx')).Strip)
@@ -36,19 +37,17 @@ export function Street(props: LabProps<DiscoveryView>) {
   const cast = useCast(view, world.cuts.length > 0)
   const hasProbes = usePicture() === undefined
   const isFree = useIsFreePlay()
-  const key = JSON.stringify(cast)
-  const layout = useCallback((room: Room) => layoutOf(JSON.parse(key) as Cast, room), [key])
+  const layout = useLayout(layoutOf, cast)
+  const isFrozen = isFree && quorate(view, world).length === 0
+  const listed = view.source.map(({ address }) => address)
+  const hasStrikes = view.balancers.some(({ strikes }) => Object.values(strikes).some((count) => count > 0))
   return (
     <Scene
       {...props}
       label="Callers, their addresses and the instances of foo"
       className="sd-street"
       layout={layout}
-      message={looksFor(
-        view.source.map(({ address }) => address),
-        hasProbes,
-        view.balancers.some(({ strikes }) => Object.values(strikes).some((count) => count > 0)),
-      )}
+      message={looksFor(listed, hasProbes, hasStrikes)}
       island={noIsland}
       least={(narrow) => leastRoom(cast, narrow)}
       under={(street) => (
@@ -72,11 +71,7 @@ export function Street(props: LabProps<DiscoveryView>) {
           <Verdict street={street} now={at} />
           {cast.servers.length > 0 && (
             <StagePart name="source">
-              <Source
-                {...{ view, street }}
-                isMerged={cast.isMerged}
-                isFrozen={isFree && quorate(view, world).length === 0}
-              />
+              <Source {...{ view, street, isFrozen }} isMerged={cast.isMerged} />
             </StagePart>
           )}
           <StagePart name="strip">
@@ -126,6 +121,7 @@ const Scenery = memo(function Scenery({ street, hasTitle }: { street: StreetLayo
   const way = narrow ? `M0 ${upper}H${bend}V${lower}H0` : `M0 ${lower}H${fork ?? width}`
   const first = [...houses.values()][0]
   const last = houses.get([...houses.keys()].findLast((one) => generationAt(one) === 0) ?? '')
+  const title = first && last && { x: (first.x + last.x) / 2, y: first.y - first.height - first.gable - 18 }
   return (
     <g aria-hidden="true">
       <Outdoors {...{ width, height }} horizon={grounds[0] - 14} hills={narrow ? 60 : 96} />
@@ -134,28 +130,14 @@ const Scenery = memo(function Scenery({ street, hasTitle }: { street: StreetLayo
         <Tree x={width * 0.36} y={grounds[0] - 4} size={Math.min(height / 300, width / 900)} />
       )}
       <path className="sd-road" d={way} strokeWidth={fork === null ? road : road / 2.5} />
-      <path className="sd-road-line" d={way} />
-      {hasTitle && !narrow && first && last && (
-        <Label
-          text="Instances of the service foo"
-          x={(first.x + last.x) / 2}
-          y={first.y - first.height - first.gable - 18}
-          size={17}
-          weight={680}
-        />
-      )}
+      <path d={way} fill="none" stroke="var(--scene-light)" strokeWidth={2} strokeDasharray="12 14" />
+      {hasTitle && !narrow && title && <Label text="Instances of the service foo" {...title} size={17} weight={680} />}
     </g>
   )
 })
 
 /** The standing links: from each agent to the registry, and from there to each list. */
-function Links({
-  view: { servers, callers, balancers, instances, lookup },
-  street,
-}: {
-  view: DiscoveryView
-  street: StreetLayout
-}) {
+function Links({ view: { servers, callers, balancers, instances, lookup }, street }: Drawn) {
   const hub = (servers.find(({ leads }) => leads) ?? servers.find(({ status }) => status === 'up'))?.id ?? ''
   const agents = instances.flatMap(({ agent }) => (agent && !street.narrow && street.hasAgents ? [agent] : []))
   const isUp = servers.some(({ status }) => status === 'up')
@@ -163,6 +145,6 @@ function Links({
   return [...agents, ...(lookup === 'balancer' ? balancers : callers)].map((one) => {
     const route = one.status === 'up' && street.route?.(hub, one.id)
     const isOpen = !('list' in one) || (lookup !== 'dns' && lookup !== 'configured' && !one.silent && !one.limited)
-    return route && <path key={one.id} className="sd-link" data-open={isOpen} d={pathOf(route)} />
+    return route && <Stroke key={one.id} d={pathOf(route)} color={HELPER} dash={!isOpen && '1 7'} opacity={0.4} />
   })
 }

@@ -88,28 +88,14 @@ function Gauge(props: { box: Box; name: string[]; count: number; color: string; 
   const { box, name, count, color, most } = props
   const size = Math.round(Math.min(34, box.height * (most === null ? 0.7 : 0.6)))
   const y = box.y + box.height / 2 - (most === null ? 0 : 3)
+  const words = { y: y + size / 12, size: 16, weight: 560 }
+  const number = { x: box.x, y, size, weight: 760, color: count > 0 ? color : 'var(--dim)' }
   const after = textWidth(`${count}`, Math.max(14, size), 760) + 7
   const bar = { x: box.x, y: box.y + box.height - 7, height: 6, rx: 3 }
   return (
     <>
-      <Label
-        text={`${count}`}
-        x={box.x}
-        y={y}
-        anchor="start"
-        size={size}
-        weight={760}
-        color={count > 0 ? color : 'var(--dim)'}
-      />
-      <Label
-        text={name}
-        x={box.x + after}
-        y={y + size / 12}
-        anchor="start"
-        size={16}
-        width={box.width - after + 10}
-        weight={560}
-      />
+      <Label text={`${count}`} {...number} anchor="start" />
+      <Label text={name} x={box.x + after} width={box.width - after + 10} {...words} anchor="start" />
       {most !== null && <rect {...bar} width={box.width} fill="var(--grey-soft)" />}
       {most !== null && <rect {...bar} width={(box.width * count) / most} fill={color} />}
     </>

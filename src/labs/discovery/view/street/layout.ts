@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { type Box, clamp, type Point, type Room, row } from '../../../../ui/index.ts'
+import { type Box, clamp, middleOf, type Point, type Room, row } from '../../../../ui/index.ts'
 import type { Lookup } from '../../protocol/config.ts'
 import { numberOf, processAt } from '../../protocol/rules.ts'
 import { COUNTDOWN, type House, NAMES, type Sheet, type Street, type StreetLayout } from './places.ts'
@@ -38,7 +38,7 @@ export function leastRoom(cast: Cast, narrow: boolean) {
   return { width: Math.max(800, 128 * columns + 86 * plotCount(cast) + 40), height: 310 + 16 * rows }
 }
 
-export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLayout {
+export function layoutOf({ width, height, narrow }: Room, cast: Cast): StreetLayout {
   const stripHeight = cast.hasStrip ? (narrow ? 92 : height < 350 ? 70 : 88) : 0
   const bottom = height - stripHeight
   const hasFan = isBalanced(cast) && !narrow
@@ -166,16 +166,8 @@ function placeHouses(street: Street, cast: Cast, box: Box): void {
     const width = cell.width - clamp(cell.width * 0.1, 4, 18)
     const robot = Math.round(Math.min(box.height * 0.52, width * 0.62))
     const gable = cast.hasAgents || isBalanced(cast) ? 0 : Math.min(small * 0.85, width * 0.3)
-    return {
-      x: cell.x + cell.width / 2,
-      y: box.y + box.height,
-      width,
-      height: box.height,
-      gable,
-      robot,
-      cell: cell.width,
-      hasWords: cell.width > small + 46,
-    }
+    const door = { x: middleOf(cell).x, y: box.y + box.height }
+    return { ...door, width, height: box.height, gable, robot, cell: cell.width, hasWords: cell.width > small + 46 }
   })
   for (const [i, address] of cast.plots.entries()) street.houses.set(address, all[i] as House)
   street.vacant = all[cast.plots.length] ?? null

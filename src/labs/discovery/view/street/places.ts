@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import type { Box, Layout, Point, Spot } from '../../../../ui/index.ts'
+import type { DiscoveryView } from '../../view-model/view-types.ts'
 
 /** A list of addresses: a title, a line for each slot, and perhaps a countdown. */
 export interface Sheet extends Box {
@@ -53,6 +54,7 @@ export interface Street {
 }
 
 export type StreetLayout = Layout & Street
+export type Drawn = { view: DiscoveryView; street: StreetLayout }
 
 /** Below the road. */
 export const NAMES = 24

@@ -1,26 +1,22 @@
 // Requests take the road. Lookups, checks and reports fly, so that a reader can tell the two apart.
-import type { ProcessId } from '../../../../kit/index.ts'
-import { arcOver, bent, between, clamp, distance, type LookOf, type Point, type Route } from '../../../../ui/index.ts'
-import type { House, Street, StreetLayout } from './places.ts'
+import type { Flying, ProcessId } from '../../../../kit/index.ts'
+import {
+  along,
+  arcOver,
+  bent,
+  clamp,
+  distance,
+  type Look,
+  type Point,
+  reversed,
+  type Route,
+} from '../../../../ui/index.ts'
+import type { House, Street } from './places.ts'
 
 export const ENVELOPE = 'M-11-8h22l-11 8.5zM-11-5.5l11 8.5 11-8.5v13.5h-22z'
 export const HEART = 'M0 7c-13-8-6-18 0-10c6-8 13 2 0 10z'
 /** The colour of everything that helps to find an instance. */
 export const HELPER = 'var(--teal)'
-
-function along(points: readonly Point[]): Route {
-  const legs = points.slice(1).map((to, i) => ({ from: points[i] as Point, to }))
-  const total = legs.reduce((sum, { from, to }) => sum + distance(from, to), 0)
-  return (share) => {
-    let left = share * total
-    for (const { from, to } of legs) {
-      const length = distance(from, to)
-      if (left <= length && length > 0) return between(from, to, left / length)
-      left -= length
-    }
-    return points.at(-1) as Point
-  }
-}
 
 /** The corners of a house's own road. The farthest house has the lowest, so that no two cross. */
 export function branchTo({ fork, road, houses }: Street, door: Point): Point[] {
@@ -97,7 +93,7 @@ function toAddress(street: Street, from: ProcessId, to: ProcessId, address: stri
   // On a phone the houses lie below the list.
   const aerial = { x: x + width / 2, y: street.narrow ? y + height : y - 8 }
   const route = flies ? byAir(street, aerial, roofOf(house), ceilingOf(street)) : byRoad(street, booth, house)
-  return isBack ? (share) => route(1 - share) : route
+  return isBack ? reversed(route) : route
 }
 
 /** A check flies below the registry, with room for its word. */
@@ -115,31 +111,21 @@ const hasOpenSky = (street: Street): boolean =>
  * checks fly without words, which would cover the count above the lamps.
  */
 export const looksFor =
-  (listed: readonly string[], hasProbes: boolean, hasStrikes: boolean): LookOf =>
-  ({ type, label, payload, from, to }, layout) => {
-    const street = layout as StreetLayout
+  (listed: readonly string[], hasProbes: boolean, hasStrikes: boolean) =>
+  ({ type, label, payload, from, to }: Flying, street: Street): Look | null => {
     const address = label.slice(type.length + 1)
     const color = payload && (type === 'Reply' || type === 'CheckReply') ? 'var(--notice)' : undefined
+    const route = toAddress(street, from, to, address, type === 'Check' || type === 'CheckReply')
     switch (type) {
       case 'Request':
-        return { icon: ENVELOPE, route: toAddress(street, from, to, address, false) }
+        return { icon: ENVELOPE, route }
       case 'Reply':
-        return {
-          text: payload ?? undefined,
-          hollow: !payload,
-          color,
-          route: toAddress(street, from, to, address, false),
-        }
+        return { text: payload ?? undefined, hollow: !payload, color, route }
       case 'Check':
       case 'CheckReply': {
-        const route = toAddress(street, from, to, address, true)
-        return {
-          text:
-            hasStrikes || !hasOpenSky(street) ? undefined : route && (type === 'Check' ? 'check' : color && 'failed'),
-          color: color ?? HELPER,
-          hollow: type === 'Check',
-          route,
-        }
+        const word = type === 'Check' ? 'check' : color && 'failed'
+        const text = route && !hasStrikes && hasOpenSky(street) ? word : undefined
+        return { text, color: color ?? HELPER, hollow: type === 'Check', route }
       }
       case 'Alive':
         return hasProbes && street.hasAgents ? { icon: HEART, color: HELPER } : null
