@@ -6,9 +6,7 @@ import { Confirm } from './replicas/Votes.tsx'
 const REQUEST = 'c1:1 x = 1'
 
 const general = (isTraitor: boolean) => (
-  <g transform="translate(0 28)">
-    <Warrior rank="general" size={48} hue={isTraitor ? null : 7} isMasked={isTraitor} />
-  </g>
+  <Warrior rank="general" y={28} size={48} hue={isTraitor ? null : 7} isMasked={isTraitor} />
 )
 
 export const legend: readonly Sign[] = [

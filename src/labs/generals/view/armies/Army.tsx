@@ -29,6 +29,8 @@ interface ArmyProps extends Pick<ArmiesView, 'words' | 'spare' | 'arrived'> {
   decision: PersonView['decision']
 }
 
+const ABANDONED = { mood: 'worried', does: null } as const
+
 /** A general with its soldiers, its tent and its thoughts. An army that attacks marches down the road. */
 export const Army = memoByValue(function Army(props: ArmyProps) {
   const { terrain, id, label, status, decision } = props
@@ -49,22 +51,14 @@ export const Army = memoByValue(function Army(props: ArmyProps) {
     <>
       <Server id={id} label={label}>
         <g style={{ color: hueColor(hue) }} opacity={status === 'down' ? 0.35 : 1}>
-          <g transform={`translate(${tent.x} ${tent.y}) scale(${size * (narrow ? 0.6 : 1)})`}>
-            <Tent />
-          </g>
+          <Tent {...tent} size={size * (narrow ? 0.6 : 1)} />
           {(narrow ? [1] : [3, 2, 1]).map((rank) => (
             <Move key={rank} {...at(front + (24 + rank * 66) * size)}>
               <Warrior rank="soldier" size={88 * size} hair={rank} mood={isBeaten ? 'worried' : 'calm'} {...pose} />
             </Move>
           ))}
           <Move {...general}>
-            <Warrior
-              rank="general"
-              size={156 * size}
-              hair={hue}
-              {...pose}
-              {...(props.isAlone && { mood: 'worried', does: null })}
-            />
+            <Warrior rank="general" size={156 * size} hair={hue} {...pose} {...(props.isAlone && ABANDONED)} />
           </Move>
         </g>
         <StatusBadge x={general.x + 34 * size} y={general.y - 150 * size} />
@@ -83,36 +77,10 @@ function Speech(props: ArmyProps & Point & { isBeaten: boolean }) {
   const { width, height, size, narrow } = terrain
   const [side, hue] = id === 'A1' ? [-1, 1] : [1, 2]
   if (isBeaten && status === 'up' && size > 0.7 && arrived % 2 === hue - 1) {
-    const delivered = (
-      <g style={{ color: hueColor(3 - hue) }}>
-        <g transform="translate(26 0) scale(.44)">
-          <Tent />
-        </g>
-        <g transform="translate(-40 0)">
-          <Warrior rank="messenger" size={66} hue={hue} mood="happy" />
-        </g>
-      </g>
-    )
-    const caged = (
-      <g transform="scale(.58)">
-        <Cage hue={hue} />
-      </g>
-    )
-    return (
-      <Doubt
-        {...{
-          x: x + side * 64 * size,
-          y: y - 106 * size,
-          from: { x: x - side * 22 * size, y: y + 12 * size },
-          size: size * 0.86,
-        }}
-        title={`I cannot tell if ${arrived === 1 ? 'my reply' : nameOf(arrived + 1)}…`}
-        cases={[
-          { name: 'arrived', scene: delivered },
-          { name: 'was captured', scene: caged },
-        ]}
-      />
-    )
+    const from = { x: x - side * 22 * size, y: y + 12 * size }
+    const place = { x: x + side * 64 * size, y: y - 106 * size, size: size * 0.86, from }
+    const title = `I cannot tell if ${arrived === 1 ? 'my reply' : nameOf(arrived + 1)}…`
+    return <Doubt {...place} title={title} cases={fatesOf(hue)} />
   }
   return (
     <Bubble
@@ -127,6 +95,17 @@ function Speech(props: ArmyProps & Point & { isBeaten: boolean }) {
     />
   )
 }
+
+/** The two things that can have happened to a messenger. */
+const fatesOf = (hue: number) => ({
+  arrived: (
+    <g style={{ color: hueColor(3 - hue) }}>
+      <Tent x={26} size={0.44} />
+      <Warrior rank="messenger" x={-40} size={66} hue={hue} mood="happy" />
+    </g>
+  ),
+  'was captured': <Cage hue={hue} size={0.58} />,
+})
 
 function titleOf(props: ArmyProps, isShort: boolean): string {
   const { status, standing, decision, isAlone } = props

@@ -1,5 +1,15 @@
 import type { Status } from '../../../../kit/index.ts'
-import { Appear, memoByValue, Presence, Server, StatusBadge, useScene } from '../../../../ui/index.ts'
+import {
+  Appear,
+  Label,
+  memoByValue,
+  Plate,
+  Presence,
+  Server,
+  StatusBadge,
+  Stroke,
+  useScene,
+} from '../../../../ui/index.ts'
 import type { ArmiesView } from '../../view-model/view-types.ts'
 import { Castle } from '../figures/Buildings.tsx'
 import { paint, RED } from '../figures/paint.ts'
@@ -15,14 +25,10 @@ export const Enemy = memoByValue(function Enemy(props: { terrain: Terrain; statu
   const fontSize = size > 0.85 ? 18 : 14
   const castle = (
     <g transform={`translate(0 ${118 * size})`}>
-      <g transform={`scale(${scale})`}>
-        <Castle />
-      </g>
+      <Castle size={scale} />
       <g transform={`translate(0 ${-166 * scale})`}>
         <path transform={`scale(${fontSize / 18})`} d="M-58 -13H58L49 1 58 15H-58L-49 1z" style={paint('roof-shade')} />
-        <text className="title mid" y={fontSize * 0.4} style={{ fontSize, fill: '#fff' }}>
-          Enemy
-        </text>
+        <Label text="Enemy" y={1} size={fontSize} weight={640} color="#fff" />
       </g>
     </g>
   )
@@ -43,47 +49,27 @@ export const Capture = memoByValue(function Capture(
   const { width, size } = terrain
   const text = captives > 1 || lost === null ? `${captives} captured` : 'captured'
   const fontSize = size > 0.85 ? 17 : 14
+  const [side, facing] = (lost ?? 0) % 2 === 1 ? ([1, 'left'] as const) : ([-1, 'right'] as const)
   return (
     <Presence>
       {(lost !== null || captives > 0) && (
         <Appear x={width / 2} y={roadAt(terrain, width / 2)}>
-          <g transform={`scale(${size})`}>
-            <Cage hue={lost === null ? null : 2 - (lost % 2)} />
-            <g transform={`translate(${(lost ?? 0) % 2 === 1 ? 92 : -92} -4)`}>
-              <Warrior rank="soldier" size={88} hue={0} facing={(lost ?? 0) % 2 === 1 ? 'left' : 'right'} />
-            </g>
-          </g>
-          <rect
-            x={-fontSize * 3.7}
-            y={-fontSize * 0.6}
-            width={fontSize * 7.4}
-            height={fontSize * 1.6}
-            rx={6}
-            fill={RED}
-          />
-          <text className="title mid" y={fontSize * 0.52} style={{ fontSize, fill: '#fff' }}>
-            {text}
-          </text>
+          <Cage hue={lost === null ? null : 2 - (lost % 2)} size={size} />
+          <Warrior rank="soldier" x={side * 92 * size} y={-4 * size} size={88 * size} hue={0} facing={facing} />
+          <Plate text={text} y={fontSize * 0.2} width={fontSize * 7.4} size={fontSize} rx={6} fill={RED} color="#fff" />
         </Appear>
       )}
     </Presence>
   )
 })
 
-/** It is 140 high. */
-export function Cage({ hue }: { hue: number | null }) {
-  return (
-    <>
-      <path d="M-52 0v-88a52 48 0 0 1 104 0V0z" fill="#fff1ec" />
-      <g transform="translate(0 -8)">
-        <Warrior rank="messenger" size={104} hue={hue} mood="worried" facing="front" />
-      </g>
-      <path
-        className="generals-line"
-        d="M-52 0v-88a52 48 0 0 1 104 0V0zM-26 0v-88q0 -36 26 -48q26 12 26 48V0M-52 -30H52M0 -136a6 6 0 1 1 .1 0"
-        stroke={RED}
-        strokeWidth={4}
-      />
-    </>
-  )
-}
+const DOME = 'M-52 0v-88a52 48 0 0 1 104 0V0z'
+
+/** It is 140 high at size 1. */
+export const Cage = ({ hue, size }: { hue: number | null; size: number }) => (
+  <g transform={`scale(${size})`}>
+    <path d={DOME} fill="#fff1ec" />
+    <Warrior rank="messenger" y={-8} size={104} hue={hue} mood="worried" facing="front" />
+    <Stroke d={`${DOME}M-26 0v-88q0 -36 26 -48q26 12 26 48V0M-52 -30H52M0 -136a6 6 0 1 1 .1 0`} color={RED} width={4} />
+  </g>
+)

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Micros } from '../../../../kit/index.ts'
-import { clamp, land, Outdoors, pathOf, Tree } from '../../../../ui/index.ts'
+import { clamp, land, Outdoors, pathOf, Stroke, Tree } from '../../../../ui/index.ts'
 import { paint } from '../figures/paint.ts'
 import { groundAt, roadAt, type Terrain } from './terrain.ts'
 import { useFollow } from './use-follow.ts'
@@ -21,10 +21,10 @@ export const Landscape = memo(function Landscape(props: { terrain: Terrain; dawn
   const ridge = (y: number, rise: number, length: number) => (x: number) =>
     floor - size * (y + rise * Math.cos((x - middle) / length / size + 0.9) + 0.3 * rise * Math.sin(x / 61 / size))
   const far = ridge(narrow ? 150 : 180, 26, 130)
-  const sunX = middle
   const sun = useFollow(
-    (now) => `translate(${sunX} ${(far(sunX) + size * (130 - 170 * clamp((5 * now) / dawn - 4, 0, 1))).toFixed()})`,
+    (now) => `translate(${middle} ${(far(middle) + size * (130 - 170 * clamp((5 * now) / dawn - 4, 0, 1))).toFixed()})`,
   )
+  const verge = (x: number) => roadAt(terrain, x) + size * (44 + 9 * Math.sin(x / 70))
   const road = (t: number) => ({ x: t * width, y: roadAt(terrain, t * width) })
   return (
     <g aria-hidden="true" className="generals-valley">
@@ -38,11 +38,8 @@ export const Landscape = memo(function Landscape(props: { terrain: Terrain; dawn
       <path d={land(width, ridge(96, -18, 170), bottom)} style={paint('hill')} />
       <path d={land(width, () => floor - 44 * size, bottom)} style={paint('meadow')} />
       <path d={land(width, (x) => groundAt(terrain, x), height)} style={paint('grass')} />
-      <path
-        d={land(width, (x) => roadAt(terrain, x) + size * (44 + 9 * Math.sin(x / 70)), height)}
-        style={paint('meadow')}
-      />
-      <path className="generals-road" d={pathOf(road, 0, 1, 120)} strokeWidth={26 * size} />
+      <path d={land(width, verge, height)} style={paint('meadow')} />
+      <Stroke d={pathOf(road, 0, 1, 120)} color="var(--scene-road)" width={26 * size} />
       {!narrow &&
         [-1, 1].flatMap((side) =>
           TREES.map(([share, times]) => (

@@ -1,4 +1,4 @@
-import { hueColor, hueInk, memoByValue } from '../../../../ui/index.ts'
+import { Cross, hueColor, hueInk, Label, memoByValue, Stroke } from '../../../../ui/index.ts'
 import { letterText } from '../../narration/labels.ts'
 import type { ArmiesView, StripRow } from '../../view-model/view-types.ts'
 import { armyName } from '../../view-model/describe.ts'
@@ -45,6 +45,13 @@ export const Letters = memoByValue(function Letters(props: Props) {
   const step = Math.min(320, (width - (narrow ? 8 : 56)) / bundles.length)
   const isLarge = height - bottom > 110
   const [tall, fontSize] = isLarge ? [44, 18] : [32, 14]
+  const words = {
+    y: tall / 2 + fontSize * 1.25,
+    from: 'first',
+    lines: 2,
+    size: narrow ? 13 : fontSize,
+    weight: 640,
+  } as const
   return bundles.map((bundle, i) => {
     const { first, last, risk } = bundle
     const state = lost !== null && lost >= first && lost <= last ? 'lost' : arrived >= last ? 'arrived' : 'open'
@@ -53,36 +60,21 @@ export const Letters = memoByValue(function Letters(props: Props) {
     const isAlone = risk === 'A1' || risk === 'A2'
     const cause = state === 'lost' ? 'Lost:' : 'If lost:'
     const isFact = !hasRisks || (state === 'arrived' && !isAlone)
-    const lines = isFact
-      ? [state === 'open' ? way : state]
-      : step < 230
-        ? [cause, riskText(risk, true)]
-        : [`${cause} ${riskText(risk, false)}`]
+    const danger = step < 230 ? `${cause}\n${riskText(risk, true)}` : `${cause} ${riskText(risk, false)}`
+    const text = isFact ? (state === 'open' ? way : state) : danger
+    const x = width / 2 + (i - (bundles.length - 1) / 2) * step
     return (
-      <g
-        key={first}
-        transform={`translate(${width / 2 + (i - (bundles.length - 1) / 2) * step} ${bottom + tall * 0.95})`}
-      >
+      <g key={first} transform={`translate(${x} ${bottom + tall * 0.95})`}>
         <g className="generals-fades" opacity={state === 'open' && first > arrived + 1 ? 0.7 : 1}>
           <Letter {...{ bundle, state, fontSize, copies }} width={Math.min(tall * 5.6, step - 12)} height={tall} />
         </g>
-        {lines.map((line, row) => (
-          <text
-            key={line}
-            className="title mid"
-            y={tall / 2 + fontSize * (1.6 + 1.25 * row)}
-            style={{
-              fontSize: narrow ? 13 : fontSize,
-              fill: hasRisks && isAlone ? '#ffc9bd' : '#eef6ee',
-            }}
-          >
-            {line}
-          </text>
-        ))}
+        <Label {...words} text={text} color={hasRisks && isAlone ? '#ffc9bd' : '#eef6ee'} />
       </g>
     )
   })
 })
+
+const TICK = 'M-8 0-2 6 9 -7'
 
 function Letter(props: { bundle: Bundle; state: string } & Record<'width' | 'height' | 'fontSize' | 'copies', number>) {
   const { bundle, state, width, height, fontSize, copies } = props
@@ -90,27 +82,23 @@ function Letter(props: { bundle: Bundle; state: string } & Record<'width' | 'hei
   const hue = 2 - (first % 2)
   const whole = first < last ? `to ${last}` : letterText(first)
   const words = width > 170 || first > 1 || first < last ? whole : 'Attack'
-  const hasSign = width > 130
+  const text = copies > 1 ? `${width > 170 ? words.split(' ')[0] : ''} ×${copies}` : words
   return (
     <>
       <Paper {...{ width, height }} color={RED} share={state === 'lost' ? 22 : 0} />
       <g transform={`translate(${height * 0.55 - width / 2} 0)`}>
         <Seal r={height * 0.34} color={hueColor(hue)} />
-        <text className="name mid" y={fontSize * 0.35} style={{ fontSize, fill: hueInk(hue) }}>
-          {first}
-        </text>
-        <text className="title" x={height * 0.5} y={fontSize * 0.35} style={{ fontSize, fill: INK }}>
-          {copies > 1 ? `${width > 170 ? words.split(' ')[0] : ''} ×${copies}` : words}
-        </text>
+        <Label text={`${first}`} size={fontSize} weight={700} color={hueInk(hue)} />
+        <Label text={text} x={height * 0.5} anchor="start" size={fontSize} weight={640} color={INK} />
       </g>
-      {state !== 'open' && hasSign && (
-        <path
-          className="generals-line"
-          transform={`translate(${width / 2 - height * 0.62} 1) scale(${height / 44})`}
-          d={state === 'lost' ? 'M-7 -7 7 7M7 -7-7 7' : 'M-8 0-2 6 9 -7'}
-          stroke={state === 'lost' ? RED : '#17753f'}
-          strokeWidth={4}
-        />
+      {state !== 'open' && width > 130 && (
+        <g transform={`translate(${width / 2 - height * 0.62} 1) scale(${height / 44})`}>
+          {state === 'lost' ? (
+            <Cross x={0} y={0} r={7} width={4} color={RED} />
+          ) : (
+            <Stroke d={TICK} color="#17753f" width={4} />
+          )}
+        </g>
       )}
     </>
   )

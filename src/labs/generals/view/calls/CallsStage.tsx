@@ -1,9 +1,9 @@
 import { type Flying, ms, who } from '../../../../kit/index.ts'
 import {
+  Arrow,
   Bubble,
   Card,
-  crossPath,
-  headPath,
+  Cross,
   hueColor,
   Label,
   type LabProps,
@@ -15,6 +15,7 @@ import {
   type Route,
   Scene,
   Server,
+  Stroke,
   TimerArc,
 } from '../../../../ui/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
@@ -35,8 +36,7 @@ export function CallsStage(props: LabProps<GeneralsView> & { armies: ArmiesView 
   const { attempts = [], deed = '' } = call ?? {}
   const id = mistakes.actOnEveryCopy ? null : `id ${deed.split('-')[1]}`
   const request = id === null ? 'charge Ada' : `charge Ada, ${id}`
-  const look = (flight: Flying, layout: object) => lookOf(flight, layout as CallsLayout, attempts.length - 1, request)
-  const timer = { process: 'A1', timer: `repeat ${deed}`, full: timeout }
+  const look = (flight: Flying, layout: CallsLayout) => lookOf(flight, layout, attempts.length - 1, request)
   const flying = world.flights.map(({ type }) => type)
   return (
     <Scene
@@ -54,18 +54,7 @@ export function CallsStage(props: LabProps<GeneralsView> & { armies: ArmiesView 
             stroke="var(--line-strong)"
             strokeWidth={4}
           />
-          {PARTIES.map(([party, name, hue]) => (
-            <Server key={party} id={party} label={`${name}, ${who(party)}`}>
-              {party === 'A1' && <TimerArc {...timer} radius={layout.size * 0.7} color="var(--notice)" />}
-              <Machine
-                size={layout.size}
-                text={name}
-                fontSize={Math.max(14, layout.size * 0.22)}
-                color={hueColor(hue)}
-                face="calm"
-              />
-            </Server>
-          ))}
+          <Parties size={layout.size} timer={`repeat ${deed}`} timeout={timeout} />
           {attempts.map((attempt, row) => (
             <Exchange
               key={attempt.number}
@@ -80,6 +69,16 @@ export function CallsStage(props: LabProps<GeneralsView> & { armies: ArmiesView 
     </Scene>
   )
 }
+
+const Parties = ({ size, timer, timeout }: { size: number; timer: string; timeout: number }) =>
+  PARTIES.map(([party, name, hue]) => (
+    <Server key={party} id={party} label={`${name}, ${who(party)}`}>
+      {party === 'A1' && (
+        <TimerArc process="A1" timer={timer} full={timeout} radius={size * 0.7} color="var(--notice)" />
+      )}
+      <Machine size={size} text={name} fontSize={Math.max(14, size * 0.22)} color={hueColor(hue)} />
+    </Server>
+  ))
 
 function lookOf({ type, from, to }: Flying, layout: CallsLayout, row: number, request: string): Look | null {
   if (type !== 'Deed' && type !== 'Done') return null
@@ -99,13 +98,8 @@ function Exchange(props: {
   request: string
   flying: readonly string[] | null
 }) {
-  const {
-    attempt: { number, result, isAnswered },
-    row,
-    layout,
-    request,
-    flying,
-  } = props
+  const { attempt, row, layout, request, flying } = props
+  const { number, result, isAnswered } = attempt
   const there = legOf(layout, row, false)
   const back = legOf(layout, row, true)
   const { narrow, font } = layout
@@ -147,43 +141,24 @@ function Exchange(props: {
   )
 }
 
-function Leg({
-  route,
-  text,
-  hue,
-  isLost,
-  font,
-}: {
-  route: Route
-  text: string
-  hue: number
-  isLost: boolean
-  font: number
-}) {
-  const end = route(isLost ? 0.72 : 1)
-  const way = Math.sign(route(1).x - route(0).x)
+function Leg(props: { route: Route; text: string; hue: number; isLost: boolean; font: number }) {
+  const { route, text, hue, isLost, font } = props
+  const color = hueColor(hue)
+  const { x, y } = route(isLost ? 0.72 : 1)
+  const side =
+    route(1).x > route(0).x ? ({ x: x + 16, anchor: 'start' } as const) : ({ x: x - 16, anchor: 'end' } as const)
   return (
-    <g data-lost-leg={isLost || undefined}>
-      <g fill="none" stroke={hueColor(hue)} strokeWidth={3} strokeLinecap="round">
-        <path d={pathOf(route, 0, isLost ? 0.72 : 1, 1)} strokeDasharray={isLost ? '6 8' : undefined} />
-        {isLost ? (
-          <path d={crossPath(end, 9)} stroke="var(--fault)" strokeWidth={5} />
-        ) : (
-          <path d={headPath(route(0), end, 12, 7.5)} />
-        )}
-      </g>
-      <Pill {...route(isLost ? 0.36 : 0.5)} text={text} color={hueColor(hue)} hollow />
-      {isLost && (
-        <Label
-          text="lost"
-          x={end.x + way * 16}
-          y={end.y}
-          anchor={way > 0 ? 'start' : 'end'}
-          size={font}
-          weight={700}
-          color="var(--bad)"
-        />
+    <g>
+      {isLost ? (
+        <>
+          <Stroke d={pathOf(route, 0, 0.72, 1)} color={color} width={3} dash="6 8" />
+          <Cross x={x} y={y} r={9} width={5} />
+          <Label text="lost" {...side} y={y} size={font} weight={700} color="var(--bad)" />
+        </>
+      ) : (
+        <Arrow from={route(0)} to={route(1)} color={color} width={3} />
       )}
+      <Pill {...route(isLost ? 0.36 : 0.5)} text={text} color={color} hollow />
     </g>
   )
 }
@@ -193,24 +168,13 @@ function Account({ layout: { ledger, font }, times, id }: { layout: CallsLayout;
   const text = { x: ledger.x + ledger.width / 2, width: ledger.width - 16 }
   const y = (share: number) => ledger.y + ledger.height * share
   const charged = ['not charged', '✓ charged once', '✕ charged twice'][times] ?? `✕ charged ${times} times`
+  const color = ['var(--dim)', 'var(--ok)'][times] ?? 'var(--bad)'
   return (
     <g>
       <Card {...ledger} />
       <Label {...text} text="Ada’s account" y={y(0.18)} size={font} color="var(--dim)" />
-      <Label
-        {...text}
-        text={charged}
-        y={y(0.48)}
-        size={font * 1.35}
-        weight={700}
-        color={['var(--dim)', 'var(--ok)'][times] ?? 'var(--bad)'}
-      />
-      <Label
-        {...text}
-        text={id === null ? '' : times === 0 ? 'has seen no id' : `has seen ${id}`}
-        y={y(0.8)}
-        size={font}
-      />
+      <Label {...text} text={charged} y={y(0.48)} size={font * 1.35} weight={700} color={color} />
+      {id !== null && <Label {...text} text={`has seen ${times === 0 ? 'no id' : id}`} y={y(0.8)} size={font} />}
     </g>
   )
 }
@@ -219,18 +183,11 @@ function Customer({ layout: { ada, font, narrow }, call }: { layout: CallsLayout
   const isPaid = call?.attempts.some(({ isAnswered }) => isAnswered) === true
   const isCheated = (call?.times ?? 0) > 1
   const text = isCheated ? 'Again?!' : isPaid ? 'Paid!' : 'Waiting…'
+  const head = { x: ada.x, y: ada.y - ada.size - 2 }
   return (
     <g aria-hidden="true">
       <Person {...ada} who="c1" mood={isCheated ? 'worried' : isPaid ? 'happy' : 'calm'} />
-      {call !== null && (
-        <Bubble
-          to={{ x: ada.x, y: ada.y - ada.size - 2 }}
-          tail={narrow ? 6 : 12}
-          text={text}
-          size={narrow ? 13 : font}
-          bad={isCheated}
-        />
-      )}
+      {call && <Bubble to={head} tail={narrow ? 6 : 12} text={text} size={narrow ? 13 : font} bad={isCheated} />}
     </g>
   )
 }

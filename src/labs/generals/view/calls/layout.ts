@@ -1,22 +1,9 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { type Box, clamp, type Layout, type Room, type Route, type Spot, straight } from '../../../../ui/index.ts'
-
-export interface CallsLayout extends Layout {
-  /** The robots' height, and the size of labels. */
-  size: number
-  font: number
-  /** The lifelines of the shop and the bank. */
-  left: number
-  right: number
-  top: number
-  bottom: number
-  ledger: Box
-  ada: { x: number; y: number; size: number }
-  narrow: boolean
-}
+import { clamp, type Room, type Route, type Spot, straight } from '../../../../ui/index.ts'
 
 /** The shop and the bank over their lifelines, with Ada on one side and her account on the other. */
-export function layOutCalls({ width, height, narrow }: Room): CallsLayout {
+export function layOutCalls({ width, height, narrow }: Room) {
+  // The robots' height, and the lifelines below them.
   const size = narrow ? 62 : clamp(height * 0.21, 66, 104)
   const [left, right] = narrow ? [44, width - 44] : [width * 0.31, width * 0.67]
   const y = size * 0.75 + 10
@@ -32,6 +19,8 @@ export function layOutCalls({ width, height, narrow }: Room): CallsLayout {
   ])
   return { spots, size, font: narrow ? 14 : 18, left, right, top: y + size * 0.55, bottom, ledger, ada, narrow }
 }
+
+export type CallsLayout = ReturnType<typeof layOutCalls>
 
 /** The path of the request or the answer of the first or second attempt on stage. Time runs downwards. */
 export function legOf({ left, right, top, bottom }: CallsLayout, row: number, isAnswer: boolean): Route {

@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { Appear, hueColor, hueInk, memoByValue, Presence } from '../../../../ui/index.ts'
+import { Appear, hueColor, hueInk, inset, Label, memoByValue, middleOf, Plate, Presence } from '../../../../ui/index.ts'
 import type { Value } from '../../protocol/config.ts'
 import type { LieutenantView } from '../../view-model/view-types.ts'
 import { hueOfOrder, paint } from '../figures/paint.ts'
@@ -51,16 +51,15 @@ export const Board = memoByValue(function Board(props: BoardProps) {
       {!isTraitor && !isTally && <Slots {...props} />}
       <Heading {...props} />
       {isTraitor && !isTally && !grid.narrow && order && (
-        <g transform={`translate(0 ${rowY(grid, 0)})`}>
-          <Letter
-            {...size}
-            value={order}
-            name="C:"
-            heading="order from C"
-            signature={isSigned ? signatureOn(of, order) : undefined}
-            hasMargin={hasMargin(grid, column)}
-          />
-        </g>
+        <Letter
+          {...size}
+          y={rowY(grid, 0)}
+          value={order}
+          name="C:"
+          heading="order from C"
+          signature={isSigned ? signatureOn(of, order) : undefined}
+          hasMargin={hasMargin(grid, column)}
+        />
       )}
       {!isTraitor && (isTally ? <Tally {...props} /> : <Letters {...props} />)}
     </g>
@@ -70,18 +69,11 @@ export const Board = memoByValue(function Board(props: BoardProps) {
 /** The places of the letters that have not arrived. */
 function Slots({ grid, of, isSigned }: BoardProps) {
   const { width, height } = letterSize(grid)
+  const slot = { width: width - 4, height: height - 4, rx: 4, fill: '#f1e8d4', size: 14, weight: 400, color: '#6d6252' }
+  const isNamed = !isSigned && width > 150 && of.decided === null
   return range(grid.board.rows)
     .filter((row) => !of.reports[row]?.value)
-    .map((row) => (
-      <g key={row} transform={`translate(0 ${rowY(grid, row)})`}>
-        <rect x={2 - width / 2} y={2 - height / 2} width={width - 4} height={height - 4} rx={4} fill="#f1e8d4" />
-        {!isSigned && width > 150 && of.decided === null && (
-          <text className="mid" y={5} style={{ fontSize: 14, fill: '#6d6252' }}>
-            what L{row + 1} was told
-          </text>
-        )}
-      </g>
-    ))
+    .map((row) => <Plate key={row} {...slot} y={rowY(grid, row)} text={isNamed ? `what L${row + 1} was told` : ''} />)
 }
 
 function Heading({ grid, of, isTraitor, isSigned }: BoardProps) {
@@ -100,23 +92,12 @@ function Heading({ grid, of, isTraitor, isSigned }: BoardProps) {
           ? [score === TIE ? `a tie, so ${decided}` : `${score}: ${decided}`]
           : [`${of.id} ${decided}s`, score]
   const fontSize = isWide && lines.length === 1 ? 19 : width < 40 ? 13 : 14
-  const overhang = Math.min(6, width * 0.02)
+  const box = inset({ x: -width / 2, y: top - 2, width, height: head - 2 }, -Math.min(6, width * 0.02), 0)
+  const [fill, color] = decided ? [hueColor(hue), hueInk(hue)] : [isTraitor ? '#2f3445' : '#5f55c8', '#fff']
   return (
     <>
-      <rect
-        {...{ x: -width / 2 - overhang, y: top - 2, width: width + 2 * overhang, height: head - 2, rx: 8 }}
-        style={{ fill: decided !== null ? hueColor(hue) : isTraitor ? '#2f3445' : '#5f55c8' }}
-      />
-      {lines.map((line, i) => (
-        <text
-          key={line}
-          className="name mid"
-          y={top + head / 2 - 3 + fontSize * 0.36 + (i - (lines.length - 1) / 2) * 17}
-          style={{ fontSize, fill: decided === null ? '#fff' : hueInk(hue) }}
-        >
-          {line}
-        </text>
-      ))}
+      <rect {...box} rx={8} fill={fill} />
+      <Label {...middleOf(box)} text={lines.join('\n')} lines={2} size={fontSize} weight={700} color={color} />
     </>
   )
 }
@@ -151,10 +132,7 @@ function Tally({ grid, of: { reports } }: BoardProps) {
   const size = letterSize(grid)
   return VALUES.map((order, row) => {
     const count = reports.filter(({ value }) => value === order).length
-    return (
-      <g key={order} transform={`translate(0 ${rowY(grid, row)})`}>
-        {count > 0 && <Letter {...size} value={order} name={`${count}${size.width > 84 ? ' ×' : ''}`} />}
-      </g>
-    )
+    const name = `${count}${size.width > 84 ? ' ×' : ''}`
+    return count > 0 && <Letter key={order} {...size} y={rowY(grid, row)} value={order} name={name} />
   })
 }

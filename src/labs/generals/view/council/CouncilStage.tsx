@@ -1,22 +1,24 @@
+import { type Flying, sidesOf } from '../../../../kit/index.ts'
 import {
   Appear,
   Bubble,
   Countdown,
   hueInk,
+  Label,
   type LabProps,
-  type LookOf,
+  type Look,
   memoByValue,
   Presence,
   Scene,
   StagePart,
   useIsFreePlay,
+  useLayout,
   useScene,
 } from '../../../../ui/index.ts'
 import type { GeneralsConfig, Value } from '../../protocol/config.ts'
 import type { CouncilView, GeneralsView, LieutenantView, PersonView } from '../../view-model/view-types.ts'
 import { describe } from '../../view-model/describe.ts'
 import { Doubt } from '../figures/Doubt.tsx'
-import { useLayout } from '../use-layout.ts'
 import { Warrior } from '../figures/Warrior.tsx'
 import { Board } from './Board.tsx'
 import { Field, Officer, Paths } from './Field.tsx'
@@ -25,10 +27,9 @@ import { type CouncilLayout, type Grid, layOutCouncil } from './layout.ts'
 import { Rules } from './Rules.tsx'
 
 const ENVELOPE = 'M-27 -18H27L0 2zM-28 -15 0 6 28 -15V18H-28z'
-const look: LookOf = ({ type, payload, hue }, layout) =>
-  type === 'Say' && (layout as CouncilLayout).grid.step > 260
-    ? { icon: ENVELOPE }
-    : { text: payload ?? undefined, ink: hueInk(hue) }
+const look = ({ type, payload, hue }: Flying, { grid }: CouncilLayout): Look =>
+  type === 'Say' && grid.step > 260 ? { icon: ENVELOPE } : { text: payload ?? undefined, ink: hueInk(hue) }
+
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 860, height: 370 })
 
 /** Round 1 goes from the commander to the lieutenants, and round 2 from each lieutenant to the others. */
@@ -48,7 +49,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
         council.outcome === null ? one.j === j : one.isLie && (lieutenants.length <= 3 || one.j === j),
       )
   const thought = focus === undefined || isSigned || lieutenants[j]?.status !== 'up' ? null : thoughtOf(focus)
-  const layout = useLayout(props, layOutCouncil)
+  const layout = useLayout(layOutCouncil, sidesOf(props.world))
   return (
     <Scene
       {...props}
@@ -123,13 +124,8 @@ function Officers(props: { grid: Grid; view: GeneralsView; council: CouncilView;
     const does = (traitor === null && council.lieutenants[i - 1]?.decided) || null
     const isBeaten = traitor === null && council.outcome?.good === false
     const isDisobeyed = isBeaten && council.lieutenants.some(strays)
-    return (
-      <Officer
-        key={id}
-        {...{ grid, id, role, status, traitor, does, isBeaten, isDisobeyed }}
-        label={describe(view, id)}
-      />
-    )
+    const looks = { does, isBeaten, isDisobeyed }
+    return <Officer key={id} {...{ grid, id, role, status, traitor }} {...looks} label={describe(view, id)} />
   })
 }
 
@@ -193,10 +189,7 @@ function Thought({ grid, id, text }: { grid: Grid; id: string; text: string }) {
   const { x = 0 } = useScene().layout.spots.get(id) ?? {}
   if (step < 260) return null
   if (text === TIE && count === 2 && id === 'L1' && scale > 0.85) {
-    const cases = ['C', 'L2'].map((liar) => ({
-      name: liar === 'C' ? 'C is the liar' : 'L2 is the liar',
-      scene: <Suspects liar={liar} />,
-    }))
+    const cases = { 'C is the liar': <Suspects liar="C" />, 'L2 is the liar': <Suspects liar="L2" /> }
     const from = { x: x - size * 0.1, y: lieutenantY - size * 1.3 }
     const place = { x: Math.max(226 * scale, x - 90 * scale), y: from.y - 140 * scale, size: scale }
     return <Doubt {...place} {...{ from, cases }} title="Who lies? I cannot tell!" />
@@ -223,9 +216,7 @@ function Suspects({ liar }: { liar: string }) {
         facing="front"
         isMasked={id === liar}
       />
-      <text className="name mid" x={(i - 0.5) * 68} y={-24} style={{ fontSize: 17, fill: 'var(--ink)' }}>
-        {id}
-      </text>
+      <Label text={id} x={(i - 0.5) * 68} y={-30} size={17} weight={700} />
     </g>
   ))
 }
@@ -233,15 +224,16 @@ function Suspects({ liar }: { liar: string }) {
 /** Whether the loyal lieutenants have kept the rules. */
 const Verdict = memoByValue(function Verdict(props: { grid: Grid } & Pick<CouncilView, 'outcome' | 'isPromised'>) {
   const { grid, outcome, isPromised } = props
-  const missed = isPromised ? 'var(--bad)' : 'var(--warn)'
-  const style = { fill: outcome?.good ? 'var(--ok)' : missed, fontSize: grid.scale > 0.85 ? 22 : 14 }
+  const [sign, missed] = isPromised ? ['✕', 'var(--bad)'] : ['⚠\uFE0E', 'var(--warn)']
+  const [text, color] = outcome?.good
+    ? ['✓ All loyal lieutenants agree', 'var(--ok)']
+    : [`${sign} ${outcome?.says}`, missed]
+  const size = grid.scale > 0.85 ? 22 : 14
   return (
     <Presence>
       {outcome !== null && (
-        <Appear x={grid.width / 2} y={grid.height - 16}>
-          <text className="title mid" style={style}>
-            {outcome.good ? '✓ All loyal lieutenants agree' : `${isPromised ? '✕' : '⚠\uFE0E'} ${outcome.says}`}
-          </text>
+        <Appear x={grid.width / 2} y={grid.height - 16 - 0.35 * size}>
+          <Label {...{ text, size, color }} weight={640} />
         </Appear>
       )}
     </Presence>

@@ -1,4 +1,4 @@
-import { hueColor, type Size } from '../../../../ui/index.ts'
+import { hueColor, Label, Plate, type Size, Stroke } from '../../../../ui/index.ts'
 import type { Value } from '../../protocol/config.ts'
 import { hueOfOrder, INK, RED } from '../figures/paint.ts'
 import { Paper, Seal } from '../figures/Paper.tsx'
@@ -20,6 +20,7 @@ const EMBLEMS = {
 }
 
 interface LetterProps extends Size {
+  y?: number
   value: Value | null
   /** Its first line. A small letter has only `name` before the order. */
   heading?: string
@@ -36,71 +37,50 @@ interface LetterProps extends Size {
 
 /** The commander's seal, with its initial. A forged one is broken, and named if there is room. */
 function Signature({ isForged, x, r, isNamed }: { isForged: boolean; x: number; r: number; isNamed: boolean }) {
-  const initial = 'M5 -4.5A6.5 6.5 0 1 0 5 4.5'
+  const [color, text] = isForged ? [RED, 'forged'] : ['#5f55c8', 'signed']
+  const sign = isForged ? 'M-6 -6 6 6M6 -6 -6 6' : 'M5 -4.5A6.5 6.5 0 1 0 5 4.5'
   return (
     <g transform={`translate(${x} 0)`} data-signature={isForged ? 'forged' : 'valid'}>
-      <Seal r={r} color={isForged ? RED : '#5f55c8'} />
-      <path
-        className="generals-line"
-        d={isForged ? 'M-6 -6 6 6M6 -6 -6 6' : initial}
-        transform={`scale(${r / 16})`}
-        stroke="#fff"
-        strokeWidth={3.2}
-      />
-      {isNamed && (
-        <>
-          <rect x={r + 4} y={-12} width={62} height={24} rx={6} fill={isForged ? RED : '#5f55c8'} />
-          <text className="name mid" x={r + 35} y={5} style={{ fontSize: 14, fill: '#fff' }}>
-            {isForged ? 'forged' : 'signed'}
-          </text>
-        </>
-      )}
+      <Seal r={r} color={color}>
+        <Stroke d={sign} color="#fff" width={3.2} />
+      </Seal>
+      {isNamed && <Plate text={text} x={r + 35} width={62} rx={6} fill={color} size={14} weight={700} color="#fff" />}
     </g>
   )
 }
 
 /** The round button of a switch. */
-export function Flip({ r }: { r: number }) {
+export function Flip({ x = 0, r }: { x?: number; r: number }) {
   return (
-    <g transform={`scale(${r / 16})`}>
+    <g transform={`translate(${x} 0) scale(${r / 16})`}>
       <circle r={16} style={{ fill: 'var(--accent)' }} />
-      <path
-        className="generals-line"
-        d="M-8 -4H8l-4 -4M8 4H-8l4 4"
-        strokeWidth={2.4}
-        style={{ stroke: 'var(--on-strong)' }}
-      />
+      <Stroke d="M-8 -4H8l-4 -4M8 4H-8l4 4" color="var(--on-strong)" width={2.4} />
     </g>
   )
 }
 
-/** An order on paper, around the origin. */
+/** An order on paper, around its middle. */
 export function Letter(props: LetterProps) {
   const { width, height, value, heading, name, isLie = false, isOutvoted = false, isSwitch = false, signature } = props
   const color = hueColor(hueOfOrder(value))
   const word = value ?? 'nothing'
   const ink = isLie ? '#9c1f16' : INK
   const left = height - width / 2
+  const line = { x: left, anchor: 'start' } as const
+  const brief = `${isSwitch && height > 40 ? '⇄ ' : ''}${name} ${width > 84 ? word : width > 40 ? word[0]?.toUpperCase() : ''}`
   return (
-    <>
+    <g transform={`translate(0 ${props.y ?? 0})`}>
       <Paper {...{ width, height, color }} share={height < 36 || width < 135 ? 36 : isOutvoted ? 12 : 32} />
       {height < 36 || width < 135 || heading === undefined ? (
-        <text className="title mid" y={5} style={{ fontSize: height > 30 && width > 125 ? 16 : 14, fill: ink }}>
-          {isSwitch && height > 40 ? '⇄ ' : ''}
-          {name} {width > 84 ? word : width > 40 ? word[0]?.toUpperCase() : ''}
-        </text>
+        <Label text={brief} size={height > 30 && width > 125 ? 16 : 14} weight={640} color={ink} />
       ) : (
         <g className="generals-fades" opacity={isOutvoted ? 0.68 : 1}>
           <g transform={`translate(${left - height / 2} 0)`}>
             {isSwitch ? <Flip r={height * 0.36} /> : <Seal r={height * 0.33} color={color} />}
             {value !== null && !isSwitch && <path d={EMBLEMS[value]} transform={`scale(${height / 48})`} fill="#fff" />}
           </g>
-          <text x={left} y={-height * 0.13} style={{ fontSize: 14, fill: INK }}>
-            {heading}
-          </text>
-          <text className="name" x={left} y={height * 0.33} style={{ fontSize: height > 44 ? 21 : 15, fill: ink }}>
-            {word}
-          </text>
+          <Label {...line} text={heading} y={-height * 0.13 - 5} size={14} color={INK} />
+          <Label {...line} text={word} y={height * 0.19} size={height > 44 ? 21 : 15} weight={700} color={ink} />
         </g>
       )}
       {signature && width > 40 && (
@@ -113,12 +93,9 @@ export function Letter(props: LetterProps) {
       )}
       {isLie && !signature && width > 160 && height > 36 && (
         <g transform={`translate(${width / 2 - 2} ${height * 0.14}) rotate(-10)`}>
-          <rect x={-27} y={-13} width={54} height={26} rx={6} fill={RED} />
-          <text className="name mid" y={5.5} style={{ fontSize: 16, fill: '#fff' }}>
-            a lie
-          </text>
+          <Plate text="a lie" width={54} rx={6} fill={RED} size={16} weight={700} color="#fff" />
         </g>
-      )}
-    </>
+      )}{' '}
+    </g>
   )
 }

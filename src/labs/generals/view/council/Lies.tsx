@@ -1,10 +1,9 @@
-import { hueColor, type LabProps, Mark, Marks, type Point, type Size } from '../../../../ui/index.ts'
+import { hueColor, Label, type LabProps, Mark, Marks, Plate, type Point, type Size } from '../../../../ui/index.ts'
 import type { GeneralsConfig, Value } from '../../protocol/config.ts'
 import { orderFor } from '../../protocol/traitor.ts'
 import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
-import { listeners } from '../actions.ts'
+import { lie, listeners } from '../actions.ts'
 import { hueOfOrder } from '../figures/paint.ts'
-import { lie } from '../lie.ts'
 import { Flip, hasMargin, Letter, letterSize } from './Letter.tsx'
 import { boardX, type Grid, orderRoute, switchRow } from './layout.ts'
 
@@ -88,22 +87,13 @@ export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
 }
 
 function Toggle({ width, height, said }: Size & { said: Value | null }) {
-  const fontSize = height > 40 ? 19 : 14
+  const hasWord = width > 84
+  const text = hasWord ? (said ?? 'silent') : (said?.[0]?.toUpperCase() ?? '–')
   return (
     <g>
-      <rect
-        {...{ x: -width / 2, y: -height / 2, width, height, rx: height / 2 }}
-        strokeWidth={2.5}
-        style={{ fill: 'var(--panel)', stroke: hueColor(hueOfOrder(said)) }}
-      />
-      {width > 84 && (
-        <g transform={`translate(${(height - width) / 2} 0)`}>
-          <Flip r={height / 2 - 5} />
-        </g>
-      )}
-      <text className="name mid" x={width > 84 ? height * 0.36 : 0} y={fontSize * 0.35} style={{ fontSize }}>
-        {width > 84 ? (said ?? 'silent') : (said?.[0]?.toUpperCase() ?? '–')}
-      </text>
+      <Plate {...{ width, height }} rx={height / 2} stroke={hueColor(hueOfOrder(said))} strokeWidth={2.5} />
+      {hasWord && <Flip x={(height - width) / 2} r={height / 2 - 5} />}
+      <Label text={text} x={hasWord ? height * 0.36 : 0} size={height > 40 ? 19 : 14} weight={700} />
     </g>
   )
 }

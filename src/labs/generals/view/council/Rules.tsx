@@ -1,4 +1,4 @@
-import { memoByValue } from '../../../../ui/index.ts'
+import { Label, memoByValue, Stroke } from '../../../../ui/index.ts'
 import type { Value } from '../../protocol/config.ts'
 import { INK, paint, PAPER, RED, SEAL_GREEN } from '../figures/paint.ts'
 import type { Grid } from './layout.ts'
@@ -38,14 +38,7 @@ export const Rules = memoByValue(function Rules({ grid: { scale }, decisions, or
           <g transform={`scale(${em / 18})`}>
             <Tick held={held} />
           </g>
-          <text
-            className="title"
-            x={1.05 * em}
-            y={0.35 * em}
-            style={{ fontSize: em, fill: held === false ? RED : INK }}
-          >
-            {text}
-          </text>
+          <Label text={text} x={1.05 * em} anchor="start" size={em} weight={640} color={held === false ? RED : INK} />
         </g>
       ))}
     </g>
@@ -59,11 +52,7 @@ function Tick({ held }: { held: boolean | null }) {
   return (
     <>
       <circle r={11.5} fill={held ? SEAL_GREEN : RED} />
-      <Stroke d={held ? 'M-5 0l4 4 6 -8' : 'M-4 -4l8 8m0 -8l-8 8'} color="#fff" />
+      <Stroke d={held ? 'M-5 0l4 4 6 -8' : 'M-4 -4l8 8m0 -8l-8 8'} color="#fff" width={2.5} />
     </>
   )
-}
-
-function Stroke({ d, color }: { d: string; color: string }) {
-  return <path className="generals-line" d={d} stroke={color} strokeWidth={2.5} />
 }

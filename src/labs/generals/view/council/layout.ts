@@ -35,11 +35,7 @@ export interface CouncilLayout extends Layout {
   grid: Grid
 }
 
-export function layOutCouncil(
-  room: Room,
-  processes: readonly Standing[],
-  sides: readonly (readonly ProcessId[])[] = [],
-): CouncilLayout {
+export function layOutCouncil(room: Room, sides: ProcessId[][], processes: readonly Standing[]): CouncilLayout {
   const [commander = 'C', ...ids] = processes.map(({ id }) => id)
   const grid = gridOf(room, ids.length)
   const standing = (x: number, y: number, tall: number) => ({ x, y: y - tall / 2, width: tall * 0.6, height: tall })
@@ -137,10 +133,6 @@ export function reportRoute(grid: Grid, from: number, to: number, isOneWay = fal
   const lane = (2 * (Math.abs(to - from) - 1) + (way > 0 || isOneWay ? 0 : 1)) / Math.max(3, 2 * count - 3)
   const inward = way * board.width * (0.4 - 0.72 * lane)
   const y = (isBeside ? board.top : lieutenantY - size * 1.2) - 12
-  return underpass(
-    boardX(grid, from) + inward,
-    boardX(grid, to) - inward,
-    y,
-    -scale * (isBeside && isOneWay ? 54 + 54 * lane : 30 + (isBeside ? 104 : 66) * lane),
-  )
+  const rise = isBeside && isOneWay ? 54 + 54 * lane : 30 + (isBeside ? 104 : 66) * lane
+  return underpass(boardX(grid, from) + inward, boardX(grid, to) - inward, y, -scale * rise)
 }

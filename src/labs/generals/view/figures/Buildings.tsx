@@ -1,4 +1,5 @@
-import { paint } from './paint.ts'
+import type { Point } from '../../../../ui/index.ts'
+import { CAPE, paint } from './paint.ts'
 
 /** A wall with battlements. */
 function wall(x: number, width: number, height: number, teeth: number): string {
@@ -9,10 +10,12 @@ function wall(x: number, width: number, height: number, teeth: number): string {
 const slit = (x: number, y: number): string => `M${x - 5} ${y}v-14a5 5 0 0 1 10 0v14z`
 const BRICKS = ['-78 -34', '-58 -22', '44 -40', '60 -26', '-134 -40', '112 -30', '10 -118', '-30 -108']
 
-/** It is 280 wide and 250 high, and stands on the origin. */
-export function Castle() {
+type Place = Partial<Point> & { size: number }
+
+/** It is 280 wide and 250 high at size 1, and stands on the point. */
+export function Castle({ x = 0, y = 0, size }: Place) {
   return (
-    <g aria-hidden="true">
+    <g transform={`translate(${x} ${y}) scale(${size})`} aria-hidden="true">
       <ellipse rx={170} ry={9} style={paint('shade')} />
       <path d="M-1.5 -215v-42l36 10 -33 11v21z" style={paint('roof-shade')} />
       <path d="M-40 0V-168h80V0z" style={paint('stone')} />
@@ -20,11 +23,11 @@ export function Castle() {
       <path d="M-50 -166 0 -224 50 -166z" style={paint('roof')} />
       <path d="M18 -166 0 -224 50 -166z" style={paint('roof-shade')} />
       <path d={wall(-100, 200, 102, 9)} style={paint('stone-light')} />
-      {[-140, 88].map((x) => (
-        <g key={x}>
-          <path d={`M${x} 0V-112h52V0z`} style={paint('stone')} />
-          <path d={`M${x + 36} 0V-112h16V0z`} style={paint('stone-shade')} />
-          <path d={wall(x - 6, 64, 30, 3)} transform="translate(0 -110)" style={paint('stone-light')} />
+      {[-140, 88].map((left) => (
+        <g key={left}>
+          <path d={`M${left} 0V-112h52V0z`} style={paint('stone')} />
+          <path d={`M${left + 36} 0V-112h16V0z`} style={paint('stone-shade')} />
+          <path d={wall(left - 6, 64, 30, 3)} transform="translate(0 -110)" style={paint('stone-light')} />
         </g>
       ))}
       <path d={BRICKS.map((at) => `M${at}h17v7h-17z`).join('')} style={paint('shade')} />
@@ -34,15 +37,15 @@ export function Castle() {
   )
 }
 
-/** It is 190 wide and 180 high, stands on the origin and takes its colour from `color`. */
-export function Tent() {
+/** It is 190 wide and 180 high at size 1, stands on the point and takes its colour from `color`. */
+export function Tent({ x = 0, y = 0, size }: Place) {
   return (
-    <g aria-hidden="true">
+    <g transform={`translate(${x} ${y}) scale(${size})`} aria-hidden="true">
       <ellipse rx={104} ry={7} style={paint('shade')} />
       <path d="M-1.5 -140v-44l36 10 -33 11v23z" fill="currentColor" />
       <path d="M-92 0-78 -78H78L92 0z" style={paint('canvas')} />
       <path d="M48 0 42 -78H78L92 0z" style={paint('shade')} />
-      <path d="M-26 0Q-6 -30 0 -72Q6 -30 26 0z" className="generals-cape" />
+      <path d="M-26 0Q-6 -30 0 -72Q6 -30 26 0z" fill={CAPE} />
       <path
         d={`M-88 -80Q-30 -104 0 -146Q30 -104 88 -80${'a17.6 12 0 0 1 -35.2 0'.repeat(5)}z`}
         style={paint('canvas')}

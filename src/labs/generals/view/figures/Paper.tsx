@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { Size } from '../../../../ui/index.ts'
 import { onPaper } from './paint.ts'
 
@@ -16,18 +17,11 @@ export function Paper({ width, height, color, share }: Size & { color: string; s
   )
 }
 
-/** A blob of wax around the origin. */
-export function Seal({ r, color }: { r: number; color: string }) {
-  return (
-    <g transform={`scale(${r / 16})`}>
-      <circle
-        r={14}
-        strokeWidth={6}
-        strokeDasharray="0 7.33"
-        strokeLinecap="round"
-        style={{ fill: color, stroke: color }}
-      />
-      <circle r={12} opacity={0.12} />
-    </g>
-  )
-}
+/** A blob of wax around the origin. Its children are stamped into it, in units in which its radius is 16. */
+export const Seal = ({ r, color, children }: { r: number; color: string; children?: ReactNode }) => (
+  <g transform={`scale(${r / 16})`}>
+    <circle r={14} fill={color} stroke={color} strokeWidth={6} strokeDasharray="0 7.33" strokeLinecap="round" />
+    <circle r={12} opacity={0.12} />
+    {children}
+  </g>
+)

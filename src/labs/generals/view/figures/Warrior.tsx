@@ -1,16 +1,16 @@
 import { memo } from 'react'
-import { hueColor, type Mood, Person } from '../../../../ui/index.ts'
+import { hueColor, type Mood, Person, type Point } from '../../../../ui/index.ts'
 import { Mask } from './Mask.tsx'
-import { PAPER } from './paint.ts'
+import { CAPE, PAPER } from './paint.ts'
 
 const STEEL = '#d5dce8'
 const STEEL_SHADE = '#a3aec4'
 const GOLD = '#f2c14e'
 const WOOD = '#8a5f36'
 
-interface WarriorProps {
+interface WarriorProps extends Partial<Point> {
   rank: 'general' | 'soldier' | 'messenger'
-  /** The height without the helmet. The figure stands on the origin. */
+  /** The height without the helmet. The figure stands on the point. */
   size: number
   hue: number | null
   facing?: 'left' | 'right' | 'front'
@@ -26,21 +26,16 @@ const SHORT_HAIRED = ['Finn', 'Dev', 'Ben']
 
 /** A person in the dress of a rank. */
 export const Warrior = memo(function Warrior(props: WarriorProps) {
-  const { rank, size, hue, facing = 'right', does = null, hair = 0, isMasked = false } = props
+  const { x = 0, y = 0, rank, size, hue, facing = 'right', does = null, hair = 0, isMasked = false } = props
   const isGeneral = rank === 'general'
   const mood = props.mood ?? (isGeneral && does !== null ? 'happy' : 'calm')
   const scale = size / 140
+  const transform = `translate(${x} ${y}) scale(${facing === 'left' ? -scale : scale} ${scale})`
+  const who = SHORT_HAIRED[hair % SHORT_HAIRED.length] ?? ''
   return (
-    <g transform={`scale(${facing === 'left' ? -scale : scale} ${scale})`} style={{ color: hueColor(hue) }}>
-      {isGeneral && (
-        <path className="generals-cape" d="M-18 -84Q-40 -56 -44 -12Q0 -2 36 -14Q34 -56 18 -84z" aria-hidden="true" />
-      )}
-      <Person
-        hue={hue}
-        mood={mood}
-        who={SHORT_HAIRED[hair % SHORT_HAIRED.length] ?? ''}
-        facing={facing === 'front' ? 'front' : 'right'}
-      >
+    <g transform={transform} style={{ color: hueColor(hue) }}>
+      {isGeneral && <path fill={CAPE} d="M-18 -84Q-40 -56 -44 -12Q0 -2 36 -14Q34 -56 18 -84z" aria-hidden="true" />}
+      <Person {...{ hue, mood, who }} facing={facing === 'front' ? 'front' : 'right'}>
         <g stroke="none">
           <path d="M-20 -51h40v7h-40z" fill="#4a3524" />
           <rect x={-4.5} y={-52} width={9} height={9} rx={2} fill={GOLD} />
@@ -60,18 +55,14 @@ export const Warrior = memo(function Warrior(props: WarriorProps) {
   )
 })
 
-function Helmet({ hasPlume }: { hasPlume: boolean }) {
-  return (
-    <>
-      {hasPlume && (
-        <path d="M4 -142C12 -170 -26 -174 -38 -140q9 -8 14 -7q-3 4 -3 9q12 -12 23 -3z" fill="currentColor" />
-      )}
-      <path d="M-29 -119a29 28 0 0 1 58 0z" fill={STEEL} />
-      <path d="M-29 -119a29 28 0 0 1 29 -28q-16 8 -15 28z" fill={STEEL_SHADE} />
-      <rect x={-31} y={-124} width={62} height={7} rx={3.5} fill={hasPlume ? GOLD : STEEL_SHADE} />
-    </>
-  )
-}
+const Helmet = ({ hasPlume }: { hasPlume: boolean }) => (
+  <>
+    {hasPlume && <path d="M4 -142C12 -170 -26 -174 -38 -140q9 -8 14 -7q-3 4 -3 9q12 -12 23 -3z" fill="currentColor" />}
+    <path d="M-29 -119a29 28 0 0 1 58 0z" fill={STEEL} />
+    <path d="M-29 -119a29 28 0 0 1 29 -28q-16 8 -15 28z" fill={STEEL_SHADE} />
+    <rect x={-31} y={-124} width={62} height={7} rx={3.5} fill={hasPlume ? GOLD : STEEL_SHADE} />
+  </>
+)
 
 function Cap() {
   return (

@@ -13,3 +13,7 @@ export const RED = '#c9372c'
 
 export const hueOfOrder = (value: string | null): number | null =>
   value === 'attack' ? 2 : value === 'retreat' ? 1 : null
+
+/** A darker tone of the current colour, for cloth. */
+export const CAPE = 'color-mix(in srgb, currentColor 62%, #171b24)'
+export const CABLE = 'light-dark(#46536e, #8e9cb8)'

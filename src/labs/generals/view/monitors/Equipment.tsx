@@ -1,4 +1,4 @@
-import { hueColor, Machine, memoByValue, Server } from '../../../../ui/index.ts'
+import { hueColor, Label, Machine, memoByValue, Server } from '../../../../ui/index.ts'
 import type { PersonView } from '../../view-model/view-types.ts'
 import { MachineMask } from '../figures/Mask.tsx'
 
@@ -18,27 +18,15 @@ interface DeviceProps extends Pick<PersonView, 'id' | 'role' | 'status' | 'trait
 export const Device = memoByValue(function Device(props: DeviceProps) {
   const { id, role, status, traitor, size, label, isWorried, noteSide } = props
   const isMonitor = role === 'monitor'
-  const word = status === 'down' ? 'crashed' : status
+  const face = isWorried ? 'worried' : isMonitor ? 'calm' : 'happy'
+  const [text, color] = status === 'down' ? ['crashed', 'var(--fault)'] : [status, 'var(--dim)']
 
   return (
     <Server id={id} label={label}>
-      <Machine
-        size={size}
-        text={id}
-        color={isMonitor ? hueColor(7) : colorOf(id)}
-        face={isWorried ? 'worried' : isMonitor ? 'calm' : 'happy'}
-        filled={!isMonitor}
-      />
+      <Machine {...{ size, face }} text={id} color={isMonitor ? hueColor(7) : colorOf(id)} filled={!isMonitor} />
       {traitor !== null && <MachineMask size={size} />}
       {status !== 'up' && noteSide !== 0 && !isMonitor && size > 100 && (
-        <text
-          className="title mid"
-          x={noteSide * size * 0.92}
-          y={size * 0.3}
-          style={{ fontSize: 18, fill: status === 'down' ? 'var(--fault)' : 'var(--dim)' }}
-        >
-          {word}
-        </text>
+        <Label {...{ text, color }} x={noteSide * size * 0.92} y={size * 0.3 - 6} size={18} weight={640} />
       )}
     </Server>
   )

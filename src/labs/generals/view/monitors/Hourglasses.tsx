@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react'
 import type { Micros } from '../../../../kit/index.ts'
-import { clamp, memoByValue, useStage } from '../../../../ui/index.ts'
+import { clamp, Label, memoByValue, useStage } from '../../../../ui/index.ts'
 import type { Verdict } from '../../protocol/monitoring.ts'
 import { INK, paint, PAPER, RED } from '../figures/paint.ts'
 import { colorOf } from './Equipment.tsx'
@@ -16,6 +16,8 @@ interface HourglassesProps {
   isOff: boolean
 }
 
+const TAG = 32
+
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }
 
 /** A monitor's table. Each server has an hourglass, and a tag with what the monitor believes. */
@@ -27,15 +29,11 @@ export const Hourglasses = memoByValue(function Hourglasses(props: HourglassesPr
   const columns = Math.ceil(count / rows)
   const inset = width / columns > 60 ? 4 : 0
   const step = (width - 2 * inset) / columns
-  const tag = {
-    width: step - Math.min(10, step * 0.06),
-    height: 32,
-  }
   return (
     <g data-beliefs={monitor}>
       <ellipse cx={x + width / 2} cy={floor} rx={width * 0.52} ry={5} style={paint('shade')} />
       <path d={`M${x + 6} ${y}h10V${floor}h-10zM${x + width - 16} ${y}h10V${floor}h-10z`} style={paint('wood-shade')} />
-      <rect x={x - 1} y={y} width={width + 2} height={tag.height + 14} rx={4} style={paint('wood-shade')} />
+      <rect x={x - 1} y={y} width={width + 2} height={TAG + 14} rx={4} style={paint('wood-shade')} />
       <rect x={x - 3} y={y} width={width + 6} height={7} rx={3.5} style={paint('wood')} />
       {beliefs.map(({ id, verdict }, i) => (
         <g
@@ -46,30 +44,22 @@ export const Hourglasses = memoByValue(function Hourglasses(props: HourglassesPr
           transform={`translate(${x + inset + ((i % columns) + 0.5) * step} ${y - Math.floor(i / columns) * 34})`}
         >
           {rows === 1 && <Hourglass {...{ monitor, timeout, isOff }} about={id} size={Math.min(height, step * 1.44)} />}
-          <Tag {...tag} id={id} verdict={isOff ? null : verdict} />
+          <Tag width={step - Math.min(10, step * 0.06)} id={id} verdict={isOff ? null : verdict} />
         </g>
       ))}
     </g>
   )
 })
 
-function Tag({ id, verdict, width, height }: { id: string; verdict: Verdict | null; width: number; height: number }) {
-  const isDown = verdict === 'down'
+function Tag({ id, verdict, width }: { id: string; verdict: Verdict | null; width: number }) {
   const word = verdict === null ? '–' : width > 40 && verdict !== 'unclear' ? verdict : SIGNS[verdict]
-  const [lines, fontSize] = width > 82 ? [[`${id} ${word}`], 17] : [[id, word], width > 30 ? 14 : 13]
+  const words =
+    width > 82 ? { text: `${id} ${word}`, size: 17 } : { text: `${id}\n${word}`, size: width > 30 ? 14 : 13, lines: 2 }
+  const [fill, color] = verdict === 'down' ? [RED, '#fff'] : [PAPER, INK]
   return (
     <>
-      <rect x={-width / 2} y={10} width={width} height={height} rx={5} fill={isDown ? RED : PAPER} />
-      {lines.map((line, i) => (
-        <text
-          key={line}
-          className="name mid"
-          y={10 + height * (lines.length === 1 ? 0.69 : 0.44 + 0.46 * i)}
-          style={{ fontSize, wordSpacing: '0.15em', fill: isDown ? '#fff' : INK }}
-        >
-          {line}
-        </text>
-      ))}
+      <rect x={-width / 2} y={10} width={width} height={TAG} rx={5} fill={fill} />
+      <Label {...words} y={10 + TAG / 2} weight={700} color={color} />
     </>
   )
 }

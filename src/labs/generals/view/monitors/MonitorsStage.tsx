@@ -1,11 +1,9 @@
-import { useCallback } from 'react'
-import { formatDuration, type WorldView } from '../../../../kit/index.ts'
-import { type LabProps, type LookOf, Mark, Pill, Scene } from '../../../../ui/index.ts'
+import { type Flying, formatDuration, sidesOf, type WorldView } from '../../../../kit/index.ts'
+import { type LabProps, type Look, Mark, Pill, Scene, useLayout } from '../../../../ui/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import type { GeneralsView, PersonView, WallView } from '../../view-model/view-types.ts'
 import { cutCable } from '../../view-model/cut-cable.ts'
 import { describe } from '../../view-model/describe.ts'
-import { useLayout } from '../use-layout.ts'
 import { colorOf, Device } from './Equipment.tsx'
 import { Hourglasses } from './Hourglasses.tsx'
 import { type MonitorsLayout, layOutMonitors, routeOf } from './layout.ts'
@@ -23,18 +21,16 @@ const isWell = ({ status, traitor }: PersonView) => status === 'up' && traitor =
 export function MonitorsStage(props: Props) {
   const { view, wall, world } = props
   const isSnapped = isCableCut(wall, world)
-  const look = useCallback<LookOf>(
-    ({ from, to, type, payload, arrivesAt, endsAt }, layout) => ({
-      text: payload ?? undefined,
-      hollow: type === 'Heard',
-      icon: type === 'Report' && !payload ? HEART : undefined,
-      color: type === 'Report' && !payload ? colorOf(from) : undefined,
-      route: routeOf(layout as MonitorsLayout, from, to, isSnapped && endsAt < arrivesAt) ?? undefined,
-    }),
-    [isSnapped],
-  )
-  const layOut = useLayout(props, layOutMonitors)
-  const timeout = formatDuration((world.config as GeneralsConfig).freshness)
+  const look = ({ from, to, type, payload, arrivesAt, endsAt }: Flying, layout: MonitorsLayout): Look => ({
+    text: payload ?? undefined,
+    hollow: type === 'Heard',
+    ...(type === 'Report' && !payload && { icon: HEART, color: colorOf(from) }),
+    route: routeOf(layout, from, to, isSnapped && endsAt < arrivesAt) ?? undefined,
+  })
+  const layOut = useLayout(layOutMonitors, sidesOf(world))
+  const { freshness } = world.config as GeneralsConfig
+  const isCalm = !isSnapped && view.people.every(isWell)
+  const isInviting = isCalm && !props.playing && props.at > freshness
   return (
     <Scene
       {...props}
@@ -55,10 +51,11 @@ export function MonitorsStage(props: Props) {
         <>
           <Equipment {...props} layout={layout} />
           <Remarks
-            {...{ view, wall, layout, timeout, isSnapped }}
-            isNew={props.at < (world.config as GeneralsConfig).freshness && !isSnapped && view.people.every(isWell)}
+            {...{ view, wall, layout, isSnapped }}
+            timeout={formatDuration(freshness)}
+            isNew={isCalm && props.at < freshness}
           />
-          {!layout.narrow && <Anchor {...props} layout={layout} isSnapped={isSnapped} />}
+          {!layout.narrow && <Anchor {...props} {...{ layout, isSnapped, isInviting }} />}
         </>
       )}
     </Scene>
@@ -98,10 +95,8 @@ function isCableCut({ monitors, machines }: WallView, { cuts }: WorldView): bool
 }
 
 /** The boat, whose anchor cuts the cable. */
-function Anchor(props: Props & { layout: MonitorsLayout; isSnapped: boolean }) {
-  const { view, world, dispatch, layout, isSnapped, playing, at } = props
-  const isInviting =
-    !isSnapped && !playing && at > (world.config as GeneralsConfig).freshness && view.people.every(isWell)
+function Anchor(props: Props & { layout: MonitorsLayout; isSnapped: boolean; isInviting: boolean }) {
+  const { view, world, dispatch, layout, isSnapped, isInviting } = props
   const label = isSnapped ? 'Raise the anchor' : 'Drop the anchor'
   return (
     <Mark

@@ -1,8 +1,9 @@
 import { listOf } from '../../../../kit/index.ts'
-import { Bubble, type BubbleProps, Machine, type Point } from '../../../../ui/index.ts'
+import { Bubble, type BubbleProps, Machine, type Point, Stroke } from '../../../../ui/index.ts'
 import type { GeneralsView, WallView } from '../../view-model/view-types.ts'
 import { personOf } from '../../view-model/describe.ts'
 import { Doubt } from '../figures/Doubt.tsx'
+import { CABLE } from '../figures/paint.ts'
 import { colorOf } from './Equipment.tsx'
 import type { MonitorsLayout } from './layout.ts'
 
@@ -67,30 +68,14 @@ function beliefOf({ view, wall, timeout }: RemarksProps, monitor: number) {
 
 /** The two causes of a silence. */
 function Cases({ id, ...place }: Point & { id: string; from: Point; size: number }) {
+  const server = { x: 24, y: -33, size: 66, text: id, fontSize: 18, color: colorOf(id) }
   const scene = (isCut: boolean) => (
     <>
-      <path
-        className="generals-cable"
-        d={isCut ? 'M-74 -14h12q10 0 14 -12M0 -14h-14q-10 0 -14 -12' : 'M-74 -14H0'}
-        strokeWidth={4}
-      />
-      {isCut && <path className="generals-spark" d="M-46 -36l-4 -7M-38 -38v-8M-30 -36l4 -7" />}
-      <g transform="translate(24 -33)">
-        <Machine
-          size={66}
-          text={id}
-          color={colorOf(id)}
-          face="happy"
-          status={isCut ? 'up' : 'down'}
-          fontSize={18}
-          filled
-        />
-      </g>
+      <Stroke d={isCut ? 'M-74 -14h12q10 0 14 -12M0 -14h-14q-10 0 -14 -12' : 'M-74 -14H0'} color={CABLE} width={4} />
+      {isCut && <Stroke d="M-46 -36l-4 -7M-38 -38v-8M-30 -36l4 -7" color="var(--fault)" width={3} />}
+      <Machine {...server} face="happy" status={isCut ? 'up' : 'down'} filled />
     </>
   )
-  const cases = [
-    { name: 'a crash', scene: scene(false) },
-    { name: 'a cut cable', scene: scene(true) },
-  ]
+  const cases = { 'a crash': scene(false), 'a cut cable': scene(true) }
   return <Doubt {...place} title={`m1 wonders: why is ${id} silent?`} cases={cases} />
 }

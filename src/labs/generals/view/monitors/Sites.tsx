@@ -1,9 +1,8 @@
 import { memo } from 'react'
-import { clamp, land, Outdoors, pathOf } from '../../../../ui/index.ts'
+import { clamp, Label, land, Outdoors, pathOf, pathThrough, Stroke } from '../../../../ui/index.ts'
 
-import { paint, RED } from '../figures/paint.ts'
-import { House } from './House.tsx'
-import { cableHalf, type MonitorsLayout, wireOf } from './layout.ts'
+import { CABLE, paint, RED } from '../figures/paint.ts'
+import { cableHalf, type MonitorsLayout, type Site, wireOf } from './layout.ts'
 
 /** Two shores in section, with the sea between them. */
 export const Coast = memo(function Coast({ layout }: { layout: MonitorsLayout }) {
@@ -13,7 +12,7 @@ export const Coast = memo(function Coast({ layout }: { layout: MonitorsLayout })
     <g aria-hidden="true">
       <Outdoors {...{ width, height, horizon }} hills={84 * size} />
       <rect y={horizon} width={width} height={height} style={paint('hill')} />
-      <Sea layout={layout} />
+      <path d={land(width, (x) => ground + size * (8 + 3 * Math.sin(x / 18 / size)), height)} style={paint('sea')} />
       <path d={shores(layout, -14 * size)} style={paint('grass')} />
       <path d={shores(layout, 30 * size)} style={paint('soil')} />
       {!narrow && layout.spots.size < 6 && <SeaLife layout={layout} />}
@@ -23,10 +22,6 @@ export const Coast = memo(function Coast({ layout }: { layout: MonitorsLayout })
     </g>
   )
 })
-
-function Sea({ layout: { width, height, ground, size } }: { layout: MonitorsLayout }) {
-  return <path d={land(width, (x) => ground + size * (8 + 3 * Math.sin(x / 18 / size)), height)} style={paint('sea')} />
-}
 
 /** The land below `depth`. Both shores and the seabed are one curve. */
 function shores({ width, height, ground, seabed, size, sites }: MonitorsLayout, depth: number): string {
@@ -56,22 +51,15 @@ export const Cable = memo(function Cable({ layout, isSnapped }: { layout: Monito
     <g aria-hidden="true">
       {sites.map((site) => {
         const half = cableHalf(layout, site, isSnapped)
-        const wires = site.ids.map(
-          (id) =>
-            `M${wireOf(layout, site, id)
-              .map(({ x, y }) => `${x} ${y}`)
-              .join('L')}H${site.shore}`,
-        )
+        const wires = site.ids.map((id) => `${pathThrough(wireOf(layout, site, id))}H${site.shore}`)
         const { x, y } = half(1)
         return (
           <g key={site.name}>
-            <path className="generals-cable" d={wires.join('') + pathOf(half)} strokeWidth={6 * size} />
+            <Stroke d={wires.join('') + pathOf(half)} color={CABLE} width={6 * size} />
             {isSnapped && (
-              <path
-                className="generals-spark"
-                transform={`translate(${x} ${y}) scale(${-site.side * size} ${size})`}
-                d="M-8 -8l-6 -9M1 -11l1 -11M9 -6l8 -7"
-              />
+              <g transform={`translate(${x} ${y}) scale(${-site.side * size} ${size})`}>
+                <Stroke d="M-8 -8l-6 -9M1 -11l1 -11M9 -6l8 -7" color="var(--fault)" width={3} />
+              </g>
             )}
           </g>
         )
@@ -80,22 +68,16 @@ export const Cable = memo(function Cable({ layout, isSnapped }: { layout: Monito
   )
 })
 
-export function Boat({
-  layout: { ground, seabed, size },
-  isAnchored,
-}: {
-  layout: MonitorsLayout
-  isAnchored: boolean
-}) {
+export function Boat({ layout, isAnchored }: { layout: MonitorsLayout; isAnchored: boolean }) {
+  const { ground, seabed, size } = layout
   const depth = isAnchored ? (seabed - ground) / size : 68
   return (
     <g transform={`scale(${size})`}>
-      <path className="generals-cable" d={`M0 20V${depth - 46}`} strokeWidth={3} strokeDasharray="4 6" />
-      <path
-        className="generals-cable"
-        transform={`translate(0 ${depth})`}
-        d="M0 -40V0M-11 -32H11M-21 -16Q-16 0 0 0T21 -16M0 -42a5 5 0 1 1 .1 0"
-        strokeWidth={5}
+      <Stroke d={`M0 20V${depth - 46}`} color={CABLE} width={3} dash="4 6" />
+      <Stroke
+        d={`M0 ${depth - 42}a5 5 0 1 1 .1 0V${depth}m-11 -32h22m-32 16q5 16 21 16t21 -16`}
+        color={CABLE}
+        width={5}
       />
       <path d="M-14 -34v-20h16v20z" fill="#f2c14e" />
       <path d="M-34 -4v-26q0 -6 6 -6h46q6 0 8 6l6 26z" stroke="#6f8199" strokeWidth={2} style={paint('canvas')} />
@@ -103,5 +85,44 @@ export function Boat({
       <path d="M-66 -6H72Q62 28 40 28H-48Q-62 28 -66 -6z" fill={RED} />
       <path d="M-66 14q11 -6 22 0t22 0t22 0t22 0t22 0t22 0v16H-66z" opacity={0.75} style={paint('sea')} />
     </g>
+  )
+}
+
+/** A datacentre in section: servers on the ground floor, and a storey for each monitor. */
+function House({ layout, site }: { layout: MonitorsLayout; site: Site }) {
+  const { ground, storey, size, narrow } = layout
+  const { left, right, storeys, name } = site
+  const width = right - left
+  const eaves = ground - storeys * storey
+  const wall = narrow ? 4 : 11 * size
+  const roof = Math.max(24, 50 * size)
+  const title = narrow ? name : `${name} datacentre`
+  const room = { x: left + wall, width: width - 2 * wall }
+  return (
+    <>
+      <rect x={left - 6} y={ground - 3} width={width + 12} height={10} rx={5} style={paint('shade')} />
+      <rect x={left} y={eaves} width={width} height={ground - eaves + 3} style={paint('brick')} />
+      {Array.from({ length: storeys }, (_, i) => (
+        <g key={i} transform={`translate(0 ${ground - (i + 1) * storey + wall})`}>
+          <rect {...room} height={storey - wall} style={paint('wall')} />
+          <rect {...room} height={wall} style={paint('shade')} />
+          <rect {...room} y={storey - wall * 2} height={wall} style={paint('floor')} />
+        </g>
+      ))}
+      <path
+        d={`M${left - wall} ${eaves}l${roof * 0.7} ${-roof}H${right + wall - roof * 0.7}L${right + wall} ${eaves}z`}
+        strokeWidth={6}
+        strokeLinejoin="round"
+        style={{ ...paint('roof'), stroke: 'var(--scene-roof)' }}
+      />
+      <Label
+        text={title}
+        x={left + width / 2}
+        y={eaves - roof / 2}
+        size={roof > 40 ? 20 : 14}
+        weight={700}
+        color="#fff"
+      />
+    </>
   )
 }

@@ -1,16 +1,16 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
+  along,
   type Box,
   clamp,
-  type Placed as Standing,
-  type Layout,
   type Gap,
+  type Layout,
+  type Placed as Standing,
   type Point,
   type Room,
   type Route,
 } from '../../../../ui/index.ts'
 import { isMonitor } from '../../protocol/monitoring.ts'
-import { along } from '../along.ts'
 
 /** A datacentre on its shore. One line under the grass joins everything in it. */
 export interface Site {
@@ -43,11 +43,7 @@ export interface MonitorsLayout extends Layout, Room {
   size: number
 }
 
-export function layOutMonitors(
-  room: Room,
-  processes: readonly Standing[],
-  sides: readonly (readonly ProcessId[])[] = [],
-): MonitorsLayout {
+export function layOutMonitors(room: Room, sides: ProcessId[][], processes: readonly Standing[]): MonitorsLayout {
   const { width, height, narrow } = room
   const ids = processes.map(({ id }) => id)
   const monitors = ids.filter(isMonitor)
@@ -63,36 +59,21 @@ export function layOutMonitors(
     const upstairs = side < 0 ? monitors.slice(0, 1) : monitors.slice(1)
     const own = [...(side < 0 ? machines.slice(0, half) : machines.slice(half)), ...upstairs]
     const shore = (side < 0 ? left + wide : left) - side * (narrow ? 8 : 44 * size)
-    return {
-      name: side < 0 ? 'West' : 'East',
-      side,
-      ids: own,
-      left,
-      right: left + wide,
-      storeys: upstairs.length + 1,
-      shore,
-    }
+    const name = side < 0 ? 'West' : 'East'
+    return { name, side, ids: own, left, right: left + wide, storeys: upstairs.length + 1, shore }
   })
   const storey = Math.min(narrow ? 150 : 196 * size, (ground - Math.max(34, 84 * size)) / monitors.length)
   const heights = { ground, storey, line: ground + Math.max(34, 46 * size), seabed: height - 54 * size }
-  const layout = {
-    ...room,
-    ...heights,
-    sites,
-    size,
-    spots: new Map<ProcessId, Box>(),
-    tables: new Map<ProcessId, Table>(),
-  }
+  const places = { spots: new Map<ProcessId, Box>(), tables: new Map<ProcessId, Table>() }
+  const layout = { ...room, ...heights, ...places, sites, size }
   for (const site of sites) furnish(layout, site)
   // With room for them, each wire has scissors.
   const gaps =
     narrow || machines.length > 4 ? [] : sites.flatMap((site) => site.ids.map((id) => gapOf(layout, site, id)))
   const isCableCut =
     sides.length === 2 && sides.every((side) => sites.some(({ ids }) => side.every((id) => ids.includes(id))))
-  const wall = [
-    { x: room.width / 2, y: 0 },
-    { x: room.width / 2, y: height },
-  ] as const
+  const top = { x: width / 2, y: 0 }
+  const wall = [top, { ...top, y: height }] as const
   return {
     ...layout,
     gaps,
@@ -158,11 +139,8 @@ export function routeOf(layout: MonitorsLayout, from: ProcessId, to: ProcessId, 
 }
 
 /** The wire from a machine to the buried line. A monitor's runs down the outside of the wall. */
-export function wireOf(
-  { spots, line, size, narrow }: MonitorsLayout,
-  { side, left, right }: Site,
-  id: ProcessId,
-): Point[] {
+export function wireOf(layout: MonitorsLayout, { side, left, right }: Site, id: ProcessId): Point[] {
+  const { spots, line, size, narrow } = layout
   const { x = 0, y = 0, height = 0 } = spots.get(id) ?? {}
   const wall = (side < 0 ? right : left) - side * (narrow ? 5 : 16 * size)
   if (!isMonitor(id)) return [y + height * 0.4, line].map((depth) => ({ x, y: depth }))

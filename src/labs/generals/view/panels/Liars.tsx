@@ -1,10 +1,9 @@
-import type { LabProps } from '../../../../ui/index.ts'
+import { type LabProps, Section } from '../../../../ui/index.ts'
 import type { Value } from '../../protocol/config.ts'
 import type { TacticName } from '../../protocol/state.ts'
 import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
-import { listeners } from '../actions.ts'
+import { lie, listeners } from '../actions.ts'
 import { canLie, PLANS } from '../../view-model/describe.ts'
-import { lie } from '../lie.ts'
 
 /** Sets each participant's plan and fixed orders. */
 export function Liars(props: LabProps<GeneralsView>) {
@@ -12,23 +11,21 @@ export function Liars(props: LabProps<GeneralsView>) {
   const people = view.people.filter((person) => canLie(view, person))
   if (people.length === 0)
     return (
-      <section className="section">
-        <h3 className="section-title">Nobody lies here</h3>
+      <Section title="Nobody lies here">
         <p>
           Two loyal generals, and messengers who may be lost: that is enough to make agreement impossible. Choose the
           topic Byzantine generals to play the traitor.
         </p>
-      </section>
+      </Section>
     )
   return (
-    <section className="section">
-      <h3 className="section-title">Who lies</h3>
+    <Section title="Who lies">
       {view.promise !== null && (
         <p className="generals-says" data-broken={!view.promise.holds || undefined} role="status">
           {view.promise.says}
         </p>
       )}
-      <ul className="generals-liars">
+      <ul className="generals-liars plain-list">
         {people.map((person) => (
           <li key={person.id}>
             <Liar {...props} person={person} />
@@ -43,7 +40,7 @@ export function Liars(props: LabProps<GeneralsView>) {
             : 'The generals begin again when you change something here.'}{' '}
         What a traitor says can also be changed on its way: click the message.
       </p>
-    </section>
+    </Section>
   )
 }
 

@@ -1,4 +1,4 @@
-import { type Column, DataTable, type LabProps } from '../../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../../ui/index.ts'
 import type { CellView, GeneralsView, LogView } from '../../view-model/view-types.ts'
 
 const SIGNS: Readonly<Record<CellView['state'], string>> = {
@@ -31,8 +31,7 @@ export function LogGrid({ log, view, onSelect }: LabProps<GeneralsView> & { log:
     },
   })
   return (
-    <section className="section">
-      <h3 className="section-title">Which request has which number</h3>
+    <Section title="Which request has which number">
       {used.length === 0 ? (
         <p>Nobody has asked for anything yet. Let a client write.</p>
       ) : (
@@ -48,7 +47,7 @@ export function LogGrid({ log, view, onSelect }: LabProps<GeneralsView> & { log:
         ○ proposed ◐ prepared: {quorum} have accepted it ◕ committed: {quorum} know that ● executed
       </p>
       {view.promise !== null && <p className="generals-says">{view.promise.says}</p>}
-    </section>
+    </Section>
   )
 }
 

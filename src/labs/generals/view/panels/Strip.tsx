@@ -1,18 +1,18 @@
+import { range } from 'd3'
 import { percent, who } from '../../../../kit/index.ts'
-import { DataTable, type LabProps, Stepper } from '../../../../ui/index.ts'
+import { DataTable, type LabProps, Section, Stepper } from '../../../../ui/index.ts'
 import type { ArmiesView, GeneralsView, StripRow } from '../../view-model/view-types.ts'
 
 /** Shows why no number of acknowledgements is enough, with a row for each message that can be lost. */
 export function Strip({ armies, begin }: LabProps<GeneralsView> & { armies: ArmiesView }) {
   const { words, rows, arrived, tried } = armies
   return (
-    <section className="section generals-strip">
-      <h3 className="section-title">Why doesn’t one more acknowledgement help?</h3>
+    <Section title="Why doesn’t one more acknowledgement help?" className="generals-strip">
       <p>
         The sender of the last message <strong>cannot know whether it arrived</strong>, so it acts the same either way.
         Each row loses one more message.
       </p>
-      <ol>
+      <ol className="plain-list">
         {rows.map((row) => (
           <li key={row.arrived}>
             <Row row={row} words={words} isNow={row.arrived === arrived} />
@@ -34,7 +34,7 @@ export function Strip({ armies, begin }: LabProps<GeneralsView> & { armies: Armi
         onChange={(to) => begin?.({ config: { words: to } })}
       />
       <Odds {...armies} />
-    </section>
+    </Section>
   )
 }
 
@@ -45,32 +45,23 @@ function triedText({ most, patterns, alone }: ArmiesView['tried']): string {
     : `${bound}. This plan has ${patterns.toLocaleString('en')} patterns, and one army attacks alone in ${alone.toLocaleString('en')} of them.`
 }
 
-const isAlone = ({ first, second }: StripRow): boolean => first !== second
+function arrivalsText(arrived: number, words: number): string {
+  if (arrived === words) return ['it arrives', 'both arrive'][words - 1] ?? `all ${words} arrive`
+  return arrived === 0 ? 'none arrives' : `${arrived} of ${words} arrive`
+}
 
 function Row({ row, words, isNow }: { row: StripRow; words: number; isNow: boolean }) {
   const { arrived, first, second } = row
-  const alone = isAlone(row)
+  const alone = first !== second
   const end = first && second ? 'both attack' : alone ? `${who(first ? 'A1' : 'A2')} attacks alone` : 'nobody attacks'
   return (
     <div className="strip-row" data-alone={alone || undefined} aria-current={isNow || undefined}>
       <span className="words" aria-hidden="true">
-        {Array.from({ length: words }, (_, i) => (
-          // Messages are told apart by their place alone.
-          // oxlint-disable-next-line react/no-array-index-key
+        {range(words).map((i) => (
           <i key={i} data-came={i < arrived || undefined} data-lost={i === arrived || undefined} />
         ))}
       </span>
-      <span>
-        {arrived === words
-          ? words === 1
-            ? 'it arrives'
-            : words === 2
-              ? 'both arrive'
-              : `all ${words} arrive`
-          : arrived === 0
-            ? 'none arrives'
-            : `${arrived} of ${words} arrive`}
-      </span>
+      <span>{arrivalsText(arrived, words)}</span>
       <strong>{end}</strong>
     </div>
   )
@@ -89,7 +80,6 @@ function Odds({ words, copies, loss, chances, asCopies }: ArmiesView) {
       className="generals-odds"
       caption={`Copies do help. If ${percent(loss)} of the messengers are lost at random:`}
       rows={words > 1 ? plans : plans.slice(0, 1)}
-      rowKey={({ name }) => name}
       columns={[
         { cell: ({ name }) => name },
         { title: 'both attack', cell: ({ both }) => chance(both) },

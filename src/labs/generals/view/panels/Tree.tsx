@@ -1,4 +1,4 @@
-import { type LabProps, ServerSelect, Tool } from '../../../../ui/index.ts'
+import { type LabProps, Section, ServerSelect, Tool } from '../../../../ui/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import type { CouncilView, GeneralsView, OpinionView } from '../../view-model/view-types.ts'
 import { personOf } from '../../view-model/describe.ts'
@@ -11,7 +11,7 @@ export function Tree(props: LabProps<GeneralsView> & { council: CouncilView }) {
   const lieutenants = ids.slice(1)
   const of = council.tree?.of ?? lieutenants[0] ?? ''
   return (
-    <section className="section generals-tree">
+    <Section className="generals-tree">
       <h3 className="section-title">
         What{' '}
         <ServerSelect
@@ -26,7 +26,7 @@ export function Tree(props: LabProps<GeneralsView> & { council: CouncilView }) {
       {view.promise !== null && <p className="generals-says">{view.promise.says}</p>}
       <WhyFour {...props} />
       {view.problem === 'oral' && <WhoToldWhom ids={ids} told={council.told} />}
-    </section>
+    </Section>
   )
 }
 
@@ -37,7 +37,7 @@ function Heard({ tree, view }: { tree: NonNullable<CouncilView['tree']>; view: G
   const decided = personOf(view, of)?.standing
   return (
     <>
-      <ul className="heard">
+      <ul className="plain-list">
         <Said node={root} text={`${root.path[0]} said to ${of}`} />
         {root.below.map((node) => (
           <Opinion key={node.path.join()} node={node} />
@@ -62,7 +62,7 @@ function Opinion({ node }: { node: OpinionView }) {
         <summary>
           {text} <Value value={node.value} />
         </summary>
-        <ul>
+        <ul className="plain-list">
           <Said node={node} text="told directly" />
           {node.below.map((one) => (
             <Opinion key={one.path.join()} node={one} />
@@ -87,7 +87,7 @@ const Value = ({ value }: { value: string | null }) => (
 
 function Proofs({ council }: { council: CouncilView }) {
   return (
-    <ul className="heard">
+    <ul className="plain-list">
       {council.proofs.map(({ id, values }) => (
         <li key={id}>
           {id} has orders signed by {council.commander}: {values.length === 0 ? 'none yet' : null}
@@ -105,36 +105,35 @@ function Proofs({ council }: { council: CouncilView }) {
 function WhyFour(props: LabProps<GeneralsView>) {
   const { view, world, begin } = props
   const { traitors } = world.config as GeneralsConfig
-  const generals = world.processes.length
-  if (traitors !== 1 || view.problem !== 'oral') {
-    return view.problem === 'signed' ? (
+  if (view.problem === 'signed')
+    return (
       <p>
         Nobody can pass on an order that the commander has not signed. So a liar can only be silent, or give itself
         away.
       </p>
-    ) : null
-  }
-  if (generals !== 3)
-    return (
-      <>
-        <h3 className="section-title">Why do you need four?</h3>
-        <p>
-          With three generals, a lieutenant hears two reports. If they differ, it cannot know which is the lie. A fourth
-          general adds a third report, and two true ones outvote one lie.
-        </p>
-        {begin !== undefined && (
-          <Tool onClick={() => begin({ servers: 3, config: { order: 'attack', liars: 'L2 flip' } })}>
-            Try it with three
-          </Tool>
-        )}
-      </>
     )
-  return <ThreeFail {...props} />
+  if (traitors !== 1 || view.problem !== 'oral') return null
+  if (world.processes.length === 3) return <ThreeFail {...props} />
+  return (
+    <>
+      <h3 className="section-title">Why do you need four?</h3>
+      <p>
+        With three generals, a lieutenant hears two reports. If they differ, it cannot know which is the lie. A fourth
+        general adds a third report, and two true ones outvote one lie.
+      </p>
+      {begin !== undefined && (
+        <Tool onClick={() => begin({ servers: 3, config: { order: 'attack', liars: 'L2 flip' } })}>
+          Try it with three
+        </Tool>
+      )}
+    </>
+  )
 }
 
 function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
   const { mistakes } = world.config as GeneralsConfig
-  const liars = view.people.flatMap(({ id, traitor }) => (traitor === null ? [] : [`${id} ${traitor}`])).join()
+  const present = view.people.flatMap(({ id, traitor }) => (traitor === null ? [] : [`${id} ${traitor}`])).join()
+  const trusting = (tieGoesToOwnOrder: boolean) => ({ ...mistakes, tieGoesToOwnOrder })
   return (
     <>
       <h3 className="section-title">Why do you need four?</h3>
@@ -144,26 +143,16 @@ function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
       </p>
       {begin !== undefined && (
         <div className="split-row">
-          {FAILURES.map(({ label, id, plan, trusts }) => (
+          {FAILURES.map(({ label, liars, trusts }) => (
             <Tool
-              key={id}
-              pressed={liars === `${id} ${plan}` && mistakes.tieGoesToOwnOrder === trusts}
-              onClick={() =>
-                begin({
-                  config: {
-                    order: 'attack',
-                    liars: `${id} ${plan}`,
-                    mistakes: { ...mistakes, tieGoesToOwnOrder: trusts },
-                  },
-                })
-              }
+              key={label}
+              pressed={present === liars && mistakes.tieGoesToOwnOrder === trusts}
+              onClick={() => begin({ config: { order: 'attack', liars, mistakes: trusting(trusts) } })}
             >
               {label}
             </Tool>
           ))}
-          <Tool onClick={() => begin({ servers: 4, config: { mistakes: { ...mistakes, tieGoesToOwnOrder: false } } })}>
-            Add a fourth general
-          </Tool>
+          <Tool onClick={() => begin({ servers: 4, config: { mistakes: trusting(false) } })}>Add a fourth general</Tool>
         </div>
       )}
     </>
@@ -172,6 +161,6 @@ function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
 
 /** Each way to break a tie, with the traitor that defeats it. */
 const FAILURES = [
-  { label: 'A tie means retreat, and L2 lies', id: 'L2', plan: 'flip', trusts: false },
-  { label: 'Trust C, and C lies', id: 'C', plan: 'split', trusts: true },
+  { label: 'A tie means retreat, and L2 lies', liars: 'L2 flip', trusts: false },
+  { label: 'Trust C, and C lies', liars: 'C split', trusts: true },
 ]

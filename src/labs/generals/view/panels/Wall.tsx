@@ -1,4 +1,4 @@
-import { type Column, DataTable, type LabProps } from '../../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../../ui/index.ts'
 import type { GeneralsView, WallView } from '../../view-model/view-types.ts'
 
 const SIGNS = { up: '✓ up', down: '✕ down', unclear: '? unclear' } as const
@@ -7,16 +7,16 @@ const SIGNS = { up: '✓ up', down: '✕ down', unclear: '? unclear' } as const
 export function Wall({ wall, onSelect }: LabProps<GeneralsView> & { wall: WallView }) {
   const { monitors, machines } = wall
   const differ = machines.filter(({ verdicts }) => new Set(verdicts).size > 1).map(({ id }) => id)
-  const wrong = machines.filter(({ up, verdicts }) => verdicts.every((one) => one === (up ? 'down' : 'up')))
+  const wrong = machines
+    .filter(({ up, verdicts }) => verdicts.every((one) => one === (up ? 'down' : 'up')))
+    .map(({ id }) => id)
   return (
-    <section className="section">
-      <h3 className="section-title">What the monitors say</h3>
+    <Section title="What the monitors say">
       <DataTable
         dense
         className="generals-table"
         rows={machines}
         rowKey={({ id }) => id}
-        rowMarks={({ id }) => ({ 'data-differ': differ.includes(id) || undefined })}
         columns={[
           {
             title: 'Server',
@@ -36,13 +36,8 @@ export function Wall({ wall, onSelect }: LabProps<GeneralsView> & { wall: WallVi
           ),
         ]}
       />
-      <p className="generals-says">
-        {summary(
-          differ,
-          wrong.map(({ id }) => id),
-        )}
-      </p>
-    </section>
+      <p className="generals-says">{summary(differ, wrong)}</p>
+    </Section>
   )
 }
 

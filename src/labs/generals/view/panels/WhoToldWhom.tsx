@@ -12,7 +12,6 @@ export function WhoToldWhom({ ids, told }: { ids: readonly string[]; told: Counc
         dense
         className="generals-told"
         rows={ids}
-        rowKey={(from) => from}
         rowMarks={(from) => ({ 'data-differs': differs(from) || undefined })}
         columns={[
           {

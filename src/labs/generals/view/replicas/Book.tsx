@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { Appear, fitLine, hueColor, hueInk, memoByValue, Presence, StatusBadge } from '../../../../ui/index.ts'
+import { Appear, hueColor, hueInk, Label, memoByValue, Plate, Presence, StatusBadge } from '../../../../ui/index.ts'
 import { requestHue, short, wordsOf } from '../../narration/labels.ts'
-import { INK, paint, PAPER } from '../figures/paint.ts'
+import { CABLE, INK, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office, valueOf } from './layout.ts'
 
 interface BookProps {
@@ -22,6 +22,8 @@ export const Book = memoByValue(function Book({ office, id, lines, split }: Book
   const head = height > 100 ? 36 : 11
   const pitch = (height - head - 7) / lines.length
   const margin = width > 60 ? Math.max(22, width * 0.22) : 2
+  const entry = { width: width - margin - (margin > 2 ? 8 : 2), height: Math.min(40, pitch * 0.86) }
+  const badge = { x: (width - margin) / 2 - 4, y: -Math.min(18, pitch * 0.3), r: Math.min(12, pitch * 0.34) }
   const written = lines.flatMap(({ digest }) => (digest === null ? [] : short(digest)))
   return (
     <g
@@ -30,19 +32,11 @@ export const Book = memoByValue(function Book({ office, id, lines, split }: Book
       transform={`translate(${x} ${(isWide ? counterY : floor - 4) - height})`}
     >
       <Pad width={width} height={height} edge={margin > 2 ? 4 : 1} />
-      {head > 20 && (
-        <text className="title mid" x={width / 2} y={29} style={{ fontSize: 16, fill: INK }}>
-          {id}’s list
-        </text>
-      )}
+      {head > 20 && <Label text={`${id}’s list`} x={width / 2} y={23} size={16} weight={640} color={INK} />}
       {lines.map(({ number }, i) => (
         <g key={number} transform={`translate(0 ${head + (i + 1) * pitch})`}>
           <rect x={6} y={-pitch} width={width - 12} height={1} fill="#e3d6bd" />
-          {margin > 2 && (
-            <text className="mid" x={margin * 0.6} y={5 - pitch / 2} style={{ fontSize: 14, fill: '#6d6252' }}>
-              {number % 100}
-            </text>
-          )}
+          {margin > 2 && <Label text={`${number % 100}`} x={margin * 0.6} y={-pitch / 2} size={14} color="#6d6252" />}
         </g>
       ))}
       <Presence>
@@ -50,19 +44,8 @@ export const Book = memoByValue(function Book({ office, id, lines, split }: Book
           ({ number, digest }, i) =>
             digest !== null && (
               <Appear key={number} x={(width + margin) / 2 - (margin > 2 ? 4 : 1)} y={head + 0.5 + (i + 0.5) * pitch}>
-                <Entry
-                  width={width - margin - (margin > 2 ? 8 : 2)}
-                  height={Math.min(40, pitch * 0.86)}
-                  digest={digest}
-                />
-                {number === split && (
-                  <StatusBadge
-                    status="down"
-                    x={(width - margin) / 2 - 4}
-                    y={-Math.min(18, pitch * 0.3)}
-                    r={Math.min(12, pitch * 0.34)}
-                  />
-                )}
+                <Entry {...entry} digest={digest} />
+                {number === split && <StatusBadge status="down" {...badge} />}
               </Appear>
             ),
         )}
@@ -76,13 +59,7 @@ function Pad({ width, height, edge }: Record<'width' | 'height' | 'edge', number
     <>
       <rect width={width} height={height} rx={7} style={paint('awning')} />
       <rect x={edge} y={6} width={width - 2 * edge} height={height - 11} rx={3} fill={PAPER} />
-      <path
-        className="generals-cable"
-        d={`M${width * 0.1} 3H${width * 0.95}`}
-        strokeWidth={11}
-        strokeDasharray="3 10"
-        style={{ strokeLinecap: 'butt' }}
-      />
+      <path d={`M${width * 0.1} 3H${width * 0.95}`} stroke={CABLE} strokeWidth={11} strokeDasharray="3 10" />
     </>
   )
 }
@@ -91,13 +68,7 @@ function Pad({ width, height, edge }: Record<'width' | 'height' | 'edge', number
 export function Entry({ width, height, digest }: { width: number; height: number; digest: string }) {
   const hue = requestHue(digest)
   const text = wordsOf(digest)
-  const fontSize = height > 26 && width > 64 ? 19 : 14
-  return (
-    <>
-      <rect {...{ x: -width / 2, y: -height / 2, width, height, rx: height / 5 }} style={{ fill: hueColor(hue) }} />
-      <text className="title mid" y={fontSize * 0.36} style={{ fontSize, fill: hueInk(hue) }}>
-        {fitLine([text, valueOf(text)], width - 2, fontSize)}
-      </text>
-    </>
-  )
+  const size = height > 26 && width > 64 ? 19 : 14
+  const words = { text: [text, valueOf(text)], size, least: size, color: hueInk(hue) }
+  return <Plate {...{ width, height }} {...words} rx={height / 5} fill={hueColor(hue)} />
 }

@@ -1,5 +1,5 @@
 import { castName, castOf } from '../../../../kit/index.ts'
-import { Appear, hueInk, memoByValue, Person, Presence, useScene } from '../../../../ui/index.ts'
+import { Appear, hueInk, Label, memoByValue, Person, Presence, useScene } from '../../../../ui/index.ts'
 import { INK, RED } from '../figures/paint.ts'
 import type { Office } from './layout.ts'
 
@@ -16,6 +16,8 @@ export const Clients = memoByValue(function Clients({ office, winners, hasRows }
   const { spots } = useScene().layout
   const { clientSize: size, width, rows, scale, narrow, isStory } = office
   const isLarge = size > 110
+  const name = { y: isLarge ? size * 0.06 : size / 2 + 10, size: size > 170 ? 20 : 14, weight: 640 }
+  const isTwice = winners.length > 1
   return (
     <>
       <Presence>
@@ -33,30 +35,17 @@ export const Clients = memoByValue(function Clients({ office, winners, hasRows }
       {['c1', 'c2'].map((id, i) => {
         const { x, y } = spots.get(id) ?? { x: 0, y: 0 }
         const hasWon = winners.includes(id)
+        const mood = isTwice ? 'worried' : hasWon ? 'happy' : 'calm'
         const inward = i === 0 ? 1 : -1
         return (
           <g key={id} transform={`translate(${x} ${y})`}>
             <title>client {id}</title>
-            <Person
-              {...{ x: 0, y: size / 2, size, who: id }}
-              facing={x < width / 2 ? 'right' : 'left'}
-              mood={winners.length > 1 ? 'worried' : hasWon ? 'happy' : 'calm'}
-            />
-            <text
-              className="title mid"
-              y={isLarge ? size * 0.09 : size / 2 + 15}
-              style={{ fontSize: size > 170 ? 20 : 14, fill: isLarge ? hueInk(castOf(id).hue) : undefined }}
-            >
-              {castName(id)}
-            </text>
+            <Person y={size / 2} size={size} who={id} facing={x < width / 2 ? 'right' : 'left'} mood={mood} />
+            <Label {...name} text={castName(id)} color={isLarge ? hueInk(castOf(id).hue) : undefined} />
             <Presence>
               {isStory && hasWon && (
                 <Appear x={narrow ? inward * 80 : 0} y={narrow ? 4 : -size * 0.68}>
-                  <Ticket
-                    size={narrow ? 0.5 : scale * 0.66}
-                    text={winners.length > 1 ? 'Sold twice' : 'Sold!'}
-                    isBad={winners.length > 1}
-                  />
+                  <Ticket size={narrow ? 0.5 : scale * 0.66} text={isTwice ? 'Sold twice' : 'Sold!'} isBad={isTwice} />
                 </Appear>
               )}
             </Presence>

@@ -1,20 +1,10 @@
-import { type Face, hueColor, Indoors, Machine, memoByValue, Server } from '../../../../ui/index.ts'
+import { type Face, hueColor, Indoors, Label, Machine, memoByValue, Plate, Server } from '../../../../ui/index.ts'
 import type { PersonView } from '../../view-model/view-types.ts'
 import { MachineMask } from '../figures/Mask.tsx'
 import { INK, paint, PAPER } from '../figures/paint.ts'
 import type { Office } from './layout.ts'
 
 const SLATE = '#474d63'
-
-/** The wall and the floor of the box office. */
-export const Hall = memoByValue(function Hall({ office }: { office: Office }) {
-  const { width, height, floor, scale } = office
-  return (
-    <g aria-hidden="true">
-      <Indoors {...{ width, height }} floor={floor - 14 * scale} panels={120 * scale} />
-    </g>
-  )
-})
 
 export const Awning = memoByValue(function Awning({ width, scale }: Pick<Office, 'width' | 'scale'>) {
   const stripes = 2 * Math.round(width / 120 / scale) + 1
@@ -32,30 +22,18 @@ export const Awning = memoByValue(function Awning({ width, scale }: Pick<Office,
   )
 })
 
-/** The counter on which the replicas stand. */
+/** The hall of the box office, and the counter on which the replicas stand. */
 export const Counter = memoByValue(function Counter({ office }: { office: Office }) {
-  const { ids, left, step, counterY, floor, scale, narrow } = office
+  const { width, height, ids, left, step, counterY, floor, scale, narrow } = office
   const length = step * ids.length
   const lip = narrow ? 4 : 14 * scale
+  const span = (overhang: number) => ({ x: left - overhang, width: length + 2 * overhang })
   return (
     <g aria-hidden="true">
-      <rect x={left - lip} y={floor - 5} width={length + 2 * lip} height={10} rx={5} style={paint('shade')} />
-      <rect
-        x={left - lip / 2}
-        y={counterY}
-        width={length + lip}
-        height={floor - counterY}
-        rx={4}
-        style={paint('counter')}
-      />
-      <rect
-        x={left - lip}
-        y={counterY}
-        width={length + 2 * lip}
-        height={13 * scale}
-        rx={6}
-        style={paint('wood-shade')}
-      />
+      <Indoors {...{ width, height }} floor={floor - 14 * scale} panels={120 * scale} />
+      <rect {...span(lip)} y={floor - 5} height={10} rx={5} style={paint('shade')} />
+      <rect {...span(lip / 2)} y={counterY} height={floor - counterY} rx={4} style={paint('counter')} />
+      <rect {...span(lip)} y={counterY} height={13 * scale} rx={6} style={paint('wood-shade')} />
     </g>
   )
 })
@@ -66,17 +44,15 @@ const PHASES = [
   ['3. Confirm', 'commit'],
 ] as const
 
-/** A sign for each phase hangs from the awning. The current one is lit, and names the line in focus. */
-export const Signs = memoByValue(function Signs({
-  office,
-  phase,
-  line,
-}: {
+interface SignsProps {
   office: Office
   phase: number
   /** The number in focus. With null, the signs leave out the textbook's terms too. */
   line: number | null
-}) {
+}
+
+/** A sign for each phase hangs from the awning. The current one is lit, and names the line in focus. */
+export const Signs = memoByValue(function Signs({ office, phase, line }: SignsProps) {
   const { left, step, ids, scale, narrow } = office
   const isLarge = scale > 0.85
   const hasTerm = !narrow && line !== null
@@ -89,17 +65,15 @@ export const Signs = memoByValue(function Signs({
     <g key={title} transform={`translate(${left + (step * ids.length) / 2 + (i - 1) * wide * 1.07} ${top})`}>
       <path d={`M${-wide * 0.3} ${-top}V0M${wide * 0.3} ${-top}V0`} strokeWidth={2} stroke="#a9773f" />
       <rect x={-wide / 2} width={wide} height={tall} rx={9} style={i === phase ? { fill: SLATE } : paint('floor')} />
-      <text
-        className="name mid"
-        y={i === phase && hasTerm ? tall * 0.46 : tall / 2 + (isLarge ? 7 : 5)}
-        style={{ fontSize: isLarge ? 21 : 15, fill: i === phase ? PAPER : 'var(--ink)' }}
-      >
-        {title}
-      </text>
+      <Label
+        text={title}
+        y={i === phase && hasTerm ? tall * 0.33 : tall / 2}
+        size={isLarge ? 21 : 15}
+        weight={700}
+        color={i === phase ? PAPER : undefined}
+      />
       {i === phase && hasTerm && (
-        <text className="mid" y={tall * (isLarge ? 0.8 : 0.86)} style={{ fontSize: isLarge ? 15 : 14, fill: PAPER }}>
-          line {line} · {term}
-        </text>
+        <Label text={`line ${line} · ${term}`} y={tall * 0.73} size={isLarge ? 15 : 14} color={PAPER} />
       )}
     </g>
   ))
@@ -128,12 +102,7 @@ export const Replica = memoByValue(function Replica(props: ReplicaProps) {
       <Machine {...{ size, face, color }} text={id} crowned={role === 'primary'} filled={traitor !== null} />
       {traitor !== null && <MachineMask size={size} />}
       {card && size > 56 && (
-        <g transform={`translate(0 ${-size * 0.64})`}>
-          <rect x={-half} y={-12} width={2 * half} height={24} rx={5} fill={PAPER} />
-          <text className="title mid" y={5} style={{ fontSize: 14, fill: INK }}>
-            {card}
-          </text>
-        </g>
+        <Plate text={card} y={-size * 0.64} width={2 * half} rx={5} fill={PAPER} size={14} color={INK} />
       )}
     </Server>
   )

@@ -1,6 +1,6 @@
-import { hueColor, hueInk, memoByValue } from '../../../../ui/index.ts'
+import { hueColor, hueInk, Label, memoByValue, Plate } from '../../../../ui/index.ts'
 import { requestHue, short, wordsOf } from '../../narration/labels.ts'
-import { INK, onPaper, paint, PAPER } from '../figures/paint.ts'
+import { INK, onPaper, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
 import { type Progress, proposalVerb } from '../../view-model/progress.ts'
 import { hasTrays } from './Trays.tsx'
@@ -40,37 +40,22 @@ export const Plaque = memoByValue(function Plaque(props: PlaqueProps) {
   const { office, of } = props
   const { counterY, floor, step, scale, book } = office
   const [first, second, digest] = wordsOn(props)
-  const lines = step > 150 ? [`${first} ${second}`] : step > 70 ? [first, second] : []
+  const text = step > 150 ? `${first} ${second}` : step > 70 ? `${first}\n${second}` : ''
   const width = Math.min(step * 0.88, 230 * scale + 30)
   const height = floor - counterY - 32 * scale
   const hue = requestHue(digest ?? '')
-  const fontSize = step > 225 && scale > 0.85 ? 20 : 14
+  const size = step > 225 && scale > 0.85 ? 20 : 14
   const tint = digest ? onPaper(hueColor(hue), 26) : PAPER
   const isSolid = (of.executed ?? props.differs) !== null && digest !== undefined
+  const [fill, color] = isSolid ? [hueColor(hue), hueInk(hue)] : of.isLoyal ? [tint, INK] : ['var(--scene-liar)', PAPER]
   return (
     <g
       role="img"
       aria-label={`${of.id} was told ${short(of.told) || 'nothing'}, and has ${of.voters.length} matching prepares and ${of.ready.length} commits`}
       transform={`translate(${columnX(office, of.id)} ${(counterY + floor) / 2 + 6 * scale})`}
     >
-      {book !== 'front' && (
-        <>
-          <rect
-            {...{ x: -width / 2, y: -height / 2, width, height, rx: 8 * scale }}
-            style={isSolid ? { fill: hueColor(hue) } : of.isLoyal ? { fill: tint } : paint('liar')}
-          />
-          {lines.map((line, i) => (
-            <text
-              key={line}
-              className="title mid"
-              y={fontSize * (0.35 + 1.15 * (i - (lines.length - 1) / 2))}
-              style={{ fontSize, fill: isSolid ? hueInk(hue) : of.isLoyal ? INK : PAPER }}
-            >
-              {line}
-            </text>
-          ))}
-        </>
-      )}
+      {book !== 'front' && <Plate {...{ width, height, fill }} rx={8 * scale} />}
+      {book !== 'front' && <Label {...{ text, size, color }} lines={2} weight={640} />}
     </g>
   )
 })

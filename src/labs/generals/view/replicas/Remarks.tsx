@@ -1,7 +1,14 @@
-import type { CSSProperties } from 'react'
-import { Bubble, type BubbleProps, hueColor, hueInk, memoByValue, Pill, type Point } from '../../../../ui/index.ts'
+import {
+  Arrow,
+  Bubble,
+  type BubbleProps,
+  hueColor,
+  hueInk,
+  memoByValue,
+  type Point,
+  Tag,
+} from '../../../../ui/index.ts'
 import { requestHue, wordsOf } from '../../narration/labels.ts'
-import { Arrow } from '../figures/Arrow.tsx'
 import { PAPER } from '../figures/paint.ts'
 import { figureX, headRoute, type Office } from './layout.ts'
 import type { Progress, Tally } from '../../view-model/progress.ts'
@@ -18,16 +25,25 @@ interface RemarksProps {
 
 /** An arrow for each proposal that has arrived. */
 export const Proposals = memoByValue(function Proposals({ office, all }: Pick<RemarksProps, 'office' | 'all'>) {
+  const isLarge = office.scale > 0.85
   return (
-    <g strokeWidth={office.scale > 0.85 ? 4 : 3} aria-hidden="true">
+    <g aria-hidden="true">
       {all.map(({ id, primary, told }) => {
         if (id === primary || told === '') return null
         const route = headRoute(office, primary, id)
         const hue = requestHue(told)
         return (
           <g key={id}>
-            <Arrow route={route} color={hueColor(hue)} />
-            {office.step > 150 && <Label {...route(0.68)} text={wordsOf(told)} hue={hue} scale={office.scale} />}
+            <Arrow route={route} color={hueColor(hue)} width={isLarge ? 4 : 3} />
+            {office.step > 150 && (
+              <Tag
+                {...route(0.68)}
+                text={wordsOf(told)}
+                size={isLarge ? 20 : 16}
+                color={hueColor(hue)}
+                ink={hueInk(hue)}
+              />
+            )}
           </g>
         )
       })}
@@ -35,24 +51,10 @@ export const Proposals = memoByValue(function Proposals({ office, all }: Pick<Re
   )
 })
 
-function Label({ x, y, text, hue, scale }: Point & { text: string; hue: number | null; scale: number }) {
-  return (
-    <g
-      transform={`translate(${x} ${y}) scale(${scale > 0.85 ? 1.3 : 1})`}
-      style={{ '--on-strong': hueInk(hue) } as CSSProperties}
-    >
-      <Pill text={text} color={hueColor(hue)} />
-    </g>
-  )
-}
-
 /** Whether the replicas have room to speak. Otherwise a seal on a vote stands for “I confirm”. */
 export const hasRemarks = ({ isStory, scale, step }: Office): boolean => isStory && scale > 0.6 && step > 150
 
-function remarkOf(
-  { tallies, phase, quorum, isCounted }: RemarksProps,
-  one: Progress,
-): Pick<BubbleProps, 'text' | 'title' | 'hue' | 'bad'> | null {
+function remarkOf({ tallies, phase, quorum, isCounted }: RemarksProps, one: Progress): Partial<BubbleProps> | null {
   const { id, isLoyal, voters, hasFetched, told } = one
   const [first, second] = tallies.filter(({ confirmers }) => confirmers.includes(id))
   if (second) return { title: 'I confirm both!', bad: true }
@@ -67,21 +69,13 @@ function remarkOf(
 }
 
 /** The dots of a thought, from a replica up to its tray. */
-function Trail({ x, y, scale }: Point & { scale: number }) {
-  return (
-    <g
-      transform={`translate(${x} ${y}) scale(${scale})`}
-      fill={PAPER}
-      stroke="#d9c7a5"
-      strokeWidth={1.5}
-      aria-hidden="true"
-    >
-      <circle cy={-8} r={5} />
-      <circle cy={-27} r={7.5} />
-      <circle cy={-53} r={11} />
-    </g>
-  )
-}
+const Trail = ({ x, y, scale }: Point & { scale: number }) => (
+  <g transform={`translate(${x} ${y}) scale(${scale})`} fill={PAPER} stroke="#d9c7a5" strokeWidth={1.5} aria-hidden>
+    <circle cy={-8} r={5} />
+    <circle cy={-27} r={7.5} />
+    <circle cy={-53} r={11} />
+  </g>
+)
 
 /** What the replicas of the story say in a still picture. */
 export const Remarks = memoByValue(function Remarks(props: RemarksProps) {

@@ -1,12 +1,11 @@
-import { useCallback } from 'react'
-import type { WorldView } from '../../../../kit/index.ts'
-import { type LabProps, type LookOf, Scene, useIsFreePlay, usePicture, useShows } from '../../../../ui/index.ts'
+import { type Flying, sidesOf } from '../../../../kit/index.ts'
+import { type LabProps, Scene, useIsFreePlay, useLayout, usePicture, useShows } from '../../../../ui/index.ts'
 import type { GeneralsView, LogView, PersonView, Split } from '../../view-model/view-types.ts'
 import { describe, personOf } from '../../view-model/describe.ts'
 import { followedLine } from '../../view-model/followed.ts'
 import { Book } from './Book.tsx'
 import { Clients } from './Clients.tsx'
-import { Awning, Counter, Hall, Replica, Signs } from './Counter.tsx'
+import { Awning, Counter, Replica, Signs } from './Counter.tsx'
 import { lookOf, numberOf, PHASE_OF, storyLookOf } from './looks.ts'
 import { type Office, layOutLogs, layOutStory, type ReplicasLayout } from './layout.ts'
 import { Plaque } from './Plaque.tsx'
@@ -18,7 +17,6 @@ import { Waits } from './Waits.tsx'
 import { sellsTicket } from '../../view-model/tickets.ts'
 import { primaryIn, voteRows } from './vote-rows.ts'
 import { VoteTable } from './VoteTable.tsx'
-import { useLayout } from '../use-layout.ts'
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 460 } : { width: 880, height: 370 })
 
@@ -44,24 +42,29 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
     .map(({ type }) => PHASE_OF[type] ?? -1)
   const phase = Math.min(hasConfirms ? 2 : 1, Math.max(phaseOf(all, tallies), ...flying))
   const hasRows = hasTable || phase > 0 || tallies.some((one) => one.view !== tallies[0]?.view)
+  const layout = useLayout(isStory ? layOutStory : layOutLogs, sidesOf(world))
   const winners = all.flatMap(({ isLoyal, executed }) => (isLoyal && executed?.split(':')[0]) || [])
   return (
     <Scene
       {...props}
       label="Clients, replicas and the phases of PBFT"
       className="generals generals-office"
-      layout={useLayout<ReplicasLayout>(props, isStory ? layOutStory : layOutLogs)}
+      layout={layout}
       least={least}
-      message={useLook(line, liars.join(' '), playing ? 2 : Math.max(0, phase), playing ? Infinity : at)}
+      message={lookIn(line, liars, playing ? 2 : Math.max(0, phase), playing ? Infinity : at)}
       island="none"
       under={({ office }) => (
         <>
-          <Hall office={office} />
           <Counter office={office} />
           {!hasTable && <Signs office={office} phase={phase} line={isStory ? null : line} />}
           <Awning width={office.width} scale={office.scale} />
           {hasTable ? (
-            <Table {...{ office, world, log, tallies, liars, line }} />
+            <VoteTable
+              {...{ office, liars, quorum }}
+              title={`Votes for line ${line} · View ${log.view}, primary ${primaryIn(log, log.view)}`}
+              rows={voteRows(log, tallies)}
+              cuts={world.cuts}
+            />
           ) : (
             <Rows {...{ office, all, phase, hasRows, tallies, quorum, liars, line }} />
           )}
@@ -83,40 +86,23 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
 }
 
 /** A still picture hides a traitor's early votes, for phases after `lastPhase`, and the votes and replies that leave `now`. In the story, it hides all commits. */
-function useLook(line: number, liars: string, lastPhase: number, now: number): LookOf {
-  return useCallback(
-    (flight, given) => {
-      const layout = given as ReplicasLayout
-      const phase = PHASE_OF[flight.type] ?? 0
-      if (phase > lastPhase || (['Reply', 'Commit'].includes(flight.type) && flight.sentAt === now)) return null
-      if (phase === 2 && now !== Infinity && layout.office.isStory) return null
-      return layout.office.isStory ? storyLookOf(flight, layout, liars.split(' ')) : lookOf(flight, layout, line)
-    },
-    [line, liars, lastPhase, now],
-  )
-}
+const lookIn =
+  (line: number, liars: readonly string[], lastPhase: number, now: number) =>
+  (flight: Flying, layout: ReplicasLayout) => {
+    const phase = PHASE_OF[flight.type] ?? 0
+    if (phase > lastPhase || (['Reply', 'Commit'].includes(flight.type) && flight.sentAt === now)) return null
+    if (phase === 2 && now !== Infinity && layout.office.isStory) return null
+    return layout.office.isStory ? storyLookOf(flight, layout, liars) : lookOf(flight, layout, line)
+  }
 
 interface Counted {
   office: Office
-  tallies: readonly Tally[]
+  all: readonly Progress[]
   line: number
-  liars: readonly string[]
+  phase: number
 }
 
-function Table({ office, world, log, tallies, liars, line }: Counted & { world: WorldView; log: LogView }) {
-  return (
-    <VoteTable
-      {...{ office, liars }}
-      title={`Votes for line ${line} · View ${log.view}, primary ${primaryIn(log, log.view)}`}
-      rows={voteRows(log, tallies)}
-      quorum={log.quorum}
-      cuts={world.cuts}
-      down={world.processes.flatMap(({ id, status }) => (status === 'down' ? id : []))}
-    />
-  )
-}
-
-function Rows(props: Counted & { all: readonly Progress[]; phase: number; hasRows: boolean; quorum: number }) {
+function Rows(props: Counted & { tallies: readonly Tally[]; liars: string[]; hasRows: boolean; quorum: number }) {
   const { tallies, all, phase, hasRows, ...common } = props
   const { office, quorum } = common
   if (phase === 2 && hasTrays(office)) return <Trays {...{ office, all, quorum }} />
@@ -129,15 +115,7 @@ function Rows(props: Counted & { all: readonly Progress[]; phase: number; hasRow
   })
 }
 
-function Replicas(props: {
-  office: Office
-  view: GeneralsView
-  log: LogView
-  all: readonly Progress[]
-  line: number
-  phase: number
-  hasTable: boolean
-}) {
+function Replicas(props: Counted & { view: GeneralsView; log: LogView; hasTable: boolean }) {
   const { office, view, log, all, line, phase } = props
   const inRow = props.hasTable ? log.viewChange?.view : undefined
   return all.map((of, i) => {

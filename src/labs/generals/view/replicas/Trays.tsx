@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import type { ProcessId } from '../../../../kit/index.ts'
-import { Appear, hueColor, hueInk, memoByValue, Presence } from '../../../../ui/index.ts'
+import { Appear, hueColor, hueInk, Label, memoByValue, Plate, Presence } from '../../../../ui/index.ts'
 import { requestHue, wordsOf } from '../../narration/labels.ts'
 import { INK, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
@@ -17,7 +17,8 @@ interface TraysProps {
 interface Shelf {
   title: string
   slots: number
-  tokens: readonly { text: string; digest: string }[]
+  senders: readonly ProcessId[]
+  digest: string
 }
 
 /** Whether the wall has room for a tray above each replica. */
@@ -38,7 +39,7 @@ export const Trays = memoByValue(function Trays(props: TraysProps) {
     if (told === '' || !isLoyal) return null
     const title = `${id} has counted`
     const shelves = countedBy(of, props)
-    const words = shelves.map((one) => `${one.title}: ${one.tokens.map(({ text }) => text).join(', ') || 'none'}`)
+    const words = shelves.map((one) => `${one.title}: ${one.senders.join(', ') || 'none'}`)
     const box = { x: -width / 2, width, height, rx: 10 * scale }
     return (
       <g
@@ -53,9 +54,7 @@ export const Trays = memoByValue(function Trays(props: TraysProps) {
           d={`M${box.x} ${head}V${box.rx}q0 ${-box.rx} ${box.rx} ${-box.rx}H${-box.x - box.rx}q${box.rx} 0 ${box.rx} ${box.rx}V${head}z`}
           fill="#bfe0e6"
         />
-        <text className="name mid" y={head / 2 + fontSize * 0.36} style={{ fontSize, fill: INK }}>
-          {title}
-        </text>
+        <Label text={title} y={head / 2} size={fontSize} weight={700} color={INK} />
         {shelves.map((shelf, i) => (
           <g key={shelf.title} transform={`translate(0 ${head + i * pitch})`}>
             <Tokens {...shelf} width={width - 16 * scale} height={pitch} fontSize={fontSize} />
@@ -72,7 +71,8 @@ function countedBy(of: Progress, { all, quorum }: TraysProps): Shelf[] {
   const shelf = (what: string, senders: readonly ProcessId[], digest = told, slots = quorum) => ({
     title: `${what} ${wordsOf(digest)}`,
     slots,
-    tokens: all.filter((one) => senders.includes(one.id)).map((one) => ({ text: one.id, digest })),
+    senders: all.flatMap((one) => (senders.includes(one.id) ? one.id : [])),
+    digest,
   })
   return [
     shelf('votes for', voters),
@@ -83,30 +83,24 @@ function countedBy(of: Progress, { all, quorum }: TraysProps): Shelf[] {
 }
 
 function Tokens(props: Shelf & { width: number; height: number; fontSize: number }) {
-  const { title, slots, tokens, width, height, fontSize } = props
-  const count = Math.max(slots, tokens.length)
+  const { title, slots, senders, digest, width, height, fontSize } = props
+  const count = Math.max(slots, senders.length)
   const step = width / count
   const top = fontSize * 1.65
-  const size = { width: step - 7, height: height - top - 4 }
-  const box = { ...size, x: -size.width / 2, y: -size.height / 2, rx: 6 }
+  const size = { width: step - 7, height: height - top - 4, rx: 6 }
+  const hue = requestHue(digest)
   const place = (i: number) => ({ x: (i - (count - 1) / 2) * step, y: top + size.height / 2 })
   return (
     <>
-      <text className="mid" y={fontSize * 1.25} style={{ fontSize: Math.max(14, fontSize - 1), fill: INK }}>
-        {title}
-      </text>
-      {range(tokens.length, count).map((i) => (
-        <g key={i} transform={`translate(${place(i).x} ${place(i).y})`}>
-          <rect {...box} fill="none" stroke="#b9ab92" strokeWidth={1.5} strokeDasharray="5 4" />
-        </g>
+      <Label text={title} y={fontSize * 0.92} size={fontSize - 1} color={INK} />
+      {range(senders.length, count).map((i) => (
+        <Plate key={i} {...place(i)} {...size} fill="none" stroke="#b9ab92" strokeWidth={1.5} dashed />
       ))}
       <Presence>
-        {tokens.map(({ text, digest }, i) => (
-          <Appear key={text} {...place(i)}>
-            <rect {...box} style={{ fill: hueColor(requestHue(digest)) }} />
-            <text className="name mid" y={fontSize * 0.36} style={{ fontSize, fill: hueInk(requestHue(digest)) }}>
-              {text}
-            </text>
+        {senders.map((id, i) => (
+          <Appear key={id} {...place(i)}>
+            <Plate {...size} fill={hueColor(hue)} />
+            <Label text={id} size={fontSize} weight={700} color={hueInk(hue)} />
           </Appear>
         ))}
       </Presence>

@@ -1,5 +1,6 @@
+import { range } from 'd3'
 import type { ProcessId, WorldView } from '../../../../kit/index.ts'
-import { hueColor, hueInk, Label, memoByValue } from '../../../../ui/index.ts'
+import { hueColor, hueInk, Label, memoByValue, Plate, useScene } from '../../../../ui/index.ts'
 import { Mask, MASK_RED } from '../figures/Mask.tsx'
 import { PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
@@ -9,7 +10,6 @@ interface Common extends Pick<WorldView, 'cuts'> {
   office: Office
   quorum: number
   liars: readonly ProcessId[]
-  down: readonly ProcessId[]
 }
 
 type RowProps = Common & { row: VoteRow; height: number }
@@ -37,17 +37,13 @@ function Row(props: RowProps) {
   const { office, row, height } = props
   const { width, left, scale, narrow, ids } = office
   const [edge, head, padding] = narrow ? [4, 17, 2] : [14 * scale, 0, height * 0.13]
+  const title = narrow
+    ? { x: 12, y: 10, size: 14 }
+    : { x: 30 * scale, y: height / 2, size: 18, width: left - 30 * scale }
   return (
     <>
       <rect x={edge} width={width - 2 * edge} height={height} rx={10} style={{ fill: 'var(--panel)' }} />
-      <Label
-        text={row.title}
-        {...(narrow
-          ? { x: 12, y: 10, size: 14 }
-          : { x: 30 * scale, y: height / 2, size: 18, width: left - 30 * scale })}
-        anchor="start"
-        weight={700}
-      />
+      <Label text={row.title} {...title} anchor="start" weight={700} />
       {ids.map((id) => (
         <g key={id} transform={`translate(${columnX(office, id)} ${(height + head) / 2})`}>
           <Place {...props} id={id} height={height - head - 2 * padding} />
@@ -58,30 +54,22 @@ function Row(props: RowProps) {
   )
 }
 
-function Place({ office, row, id, height, liars, down, cuts }: RowProps & { id: ProcessId }) {
+function Place({ office, row, id, height, liars, cuts }: RowProps & { id: ProcessId }) {
+  const isDown = useScene().stopped.get(id) === 'down'
   const width = Math.min(office.step * 0.88, 230 * office.scale + 30)
-  const box = { x: -width / 2, y: -height / 2, width, height, rx: 6, strokeWidth: 1.5 }
+  const plate = { width, height, rx: 6, strokeWidth: 1.5, fill: 'none' }
   if (!row.voters.includes(id)) {
     const isCut = cuts.some(({ from, to }) => from === id && to === row.primary)
-    const reason = down.includes(id) ? 'down' : isCut ? `cannot reach ${row.primary}` : null
-    return (
-      <>
-        <rect {...box} fill="none" strokeDasharray="5 5" style={{ stroke: 'var(--line-strong)' }} />
-        {reason && <Label text={[reason, '']} size={14} width={width - 6} color="var(--dim)" />}
-      </>
-    )
+    const text = [isDown ? 'down' : isCut ? `cannot reach ${row.primary}` : '', '']
+    return <Plate {...plate} stroke="var(--line-strong)" dashed text={text} size={14} weight={400} color="var(--dim)" />
   }
   const mask = liars.includes(id) && width > 70 ? 34 : 0
-  const paint = row.hue === null ? { fill: 'none', stroke: 'var(--ink)' } : { fill: hueColor(row.hue) }
+  const paint = row.hue === null ? { stroke: 'var(--ink)' } : { fill: hueColor(row.hue) }
   return (
     <>
-      <rect {...box} style={paint} />
-      {mask > 0 && (
-        <>
-          <rect x={box.x + 2} y={box.y + 2} width={mask} height={height - 4} rx={4} fill={PAPER} />
-          <Mask x={box.x + 2 + mask / 2} y={0} size={0.55} color={MASK_RED} />
-        </>
-      )}
+      <Plate {...plate} {...paint} />
+      {mask > 0 && <Plate x={2 + (mask - width) / 2} width={mask} height={height - 4} rx={4} fill={PAPER} />}
+      {mask > 0 && <Mask x={2 + (mask - width) / 2} size={0.55} color={MASK_RED} />}
       <Label
         text={[...(width > 110 ? [`${id}: ${row.says[0]}`] : []), ...row.says, '']}
         x={mask / 2}
@@ -100,15 +88,12 @@ function Quorum({ office: { width, left, scale, narrow }, row: { count, score },
   const words = { text: [score, `${count} of ${quorum}`], color, weight: 700 }
   if (narrow) return <Label {...words} x={width - 14} y={10} anchor="end" size={14} />
   const length = left - 28 * scale
+  const part = { y: 7, width: length / quorum - 3, height: height * 0.17, rx: 3 }
   return (
     <g transform={`translate(${width - left} ${height / 2})`}>
       <Label {...words} x={length / 2} y={-5} size={height > 34 ? 17 : 14} width={length} />
-      {Array.from({ length: quorum }, (_, i) => (
-        <rect
-          key={i.toString()}
-          {...{ x: (i * length) / quorum, y: 7, width: length / quorum - 3, height: height * 0.17, rx: 3 }}
-          style={{ fill: i < count ? color : 'none', stroke: color }}
-        />
+      {range(quorum).map((i) => (
+        <rect key={i} {...part} x={(i * length) / quorum} fill={i < count ? color : 'none'} stroke={color} />
       ))}
     </g>
   )

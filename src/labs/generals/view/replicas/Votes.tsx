@@ -1,5 +1,5 @@
 import { plural, type ProcessId } from '../../../../kit/index.ts'
-import { Appear, hueColor, hueInk, memoByValue, Presence } from '../../../../ui/index.ts'
+import { Appear, hueColor, hueInk, Label, memoByValue, Plate, Presence, Stroke } from '../../../../ui/index.ts'
 import { isName, requestHue, wordsOf } from '../../narration/labels.ts'
 import { Mask, MASK_RED } from '../figures/Mask.tsx'
 import { INK, onPaper, paint, PAPER, SEAL_GREEN } from '../figures/paint.ts'
@@ -56,6 +56,7 @@ function Line({ office, of: { digest }, round, line }: VotesProps) {
   const y = rows.head + 5 * scale
   const fontSize = scale > 0.85 && !narrow ? 22 : 15
   const name = `${isName(digest) && !narrow ? 'Votes for ' : ''}${words.slice(0, 12)}`
+  const at = { ...(narrow ? { x: 12, y: 10 } : { x: 30 * scale, y: rows.height / 2 }), anchor: 'start' } as const
   const note = round ? `${round} round` : !office.isStory && `for line ${line}`
   return (
     <>
@@ -63,19 +64,8 @@ function Line({ office, of: { digest }, round, line }: VotesProps) {
       {[left, width - left].map((x) => (
         <circle key={x} cx={x} cy={y} r={6 * scale} style={paint('wood-shade')} />
       ))}
-      <text
-        className="name"
-        x={narrow ? 12 : 30 * scale}
-        y={narrow ? 15 : rows.height / 2 + 7 * scale}
-        style={{ fontSize }}
-      >
-        {name} {narrow && round && `(${round} round)`}
-      </text>
-      {note && !narrow && (
-        <text x={30 * scale} y={rows.height / 2 + 7 * scale + fontSize * 1.1} style={{ fontSize: 14 }}>
-          {note}
-        </text>
-      )}
+      <Label {...at} text={narrow && round ? `${name} (${round} round)` : name} size={fontSize} weight={700} />
+      {note && !narrow && <Label {...at} text={note} y={at.y + fontSize * 1.2} size={14} />}
     </>
   )
 }
@@ -93,28 +83,20 @@ function Score({ office, of: { voters, confirmers }, quorum, liars }: VotesProps
   const lines = [votes, ...(confirmers.length > 0 ? [second] : [])]
   if (lines.length < 2 && !votes.isEnough) lines.push({ text: `needs ${quorum}`, isEnough: false, isCount: false })
   if (narrow)
-    return (
-      <text x={width - 14} y={15} textAnchor="end" style={{ fontSize: 14 }}>
-        {lines.map(({ text }) => text).join(', ')}
-      </text>
-    )
+    return <Label text={lines.map(({ text }) => text).join(', ')} x={width - 14} y={10} anchor="end" size={14} />
   const honest = voters.filter((id) => !liars.includes(id)).length
   if (!office.isStory && votes.isEnough && honest < quorum && rows.pitch > 54)
     lines.splice(1, 0, { text: `only ${honest} honest`, isEnough: false, isCount: false })
   const fontSize = scale > 0.85 ? 20 : 14
   return lines.map(({ text, isEnough, isCount }, i) => (
-    <text
+    <Label
       key={text}
-      className={isCount ? 'name mid' : 'mid'}
+      text={text}
       x={width - left / 2 - 4 * scale}
-      y={rows.height / 2 + fontSize * (0.34 + 1.22 * (i - (lines.length - 1) / 2))}
-      style={{
-        fontSize: isCount ? fontSize : Math.max(14, fontSize - 4),
-        fill: isEnough ? 'var(--ok)' : 'var(--ink)',
-      }}
-    >
-      {text}
-    </text>
+      y={rows.height / 2 + fontSize * 1.22 * (i - (lines.length - 1) / 2)}
+      {...(isCount ? { size: fontSize, weight: 700 } : { size: fontSize - 4 })}
+      color={isEnough ? 'var(--ok)' : undefined}
+    />
   ))
 }
 
@@ -144,29 +126,19 @@ function Vote({ office, id, digest, isOld, isMasked, isConfirmed }: VoteProps) {
         <>
           <rect x={box.x + 3} y={box.y + 3} width={width - 6} height={height * 0.46} rx={2} fill={PAPER} />
           {hasMask && <Mask x={isLarge ? -20 : -15} y={-height * 0.18} size={isLarge ? 0.6 : 0.55} color={MASK_RED} />}
-          <text
-            className="title mid"
-            x={hasMask ? 14 : 0}
-            y={5 - height * 0.18}
-            style={{ fontSize: isLarge ? 18 : 14, fill: INK }}
-          >
-            {id}
-          </text>
+          <Label text={id} x={hasMask ? 14 : 0} y={-height * 0.19} size={isLarge ? 18 : 14} weight={640} color={INK} />
         </>
       )}
       {width > 44 && (
-        <text className="name mid" y={isTall ? height * 0.37 : 5} style={{ fontSize: isLarge ? 24 : 14, fill: ink }}>
-          {isTall ? value : id}
-        </text>
+        <Label
+          text={isTall ? value : id}
+          y={isTall ? height * 0.26 : 0}
+          size={isLarge ? 24 : 14}
+          weight={700}
+          color={ink}
+        />
       )}
-      <rect
-        x={-4 * scale}
-        y={box.y - 9 * scale}
-        width={8 * scale}
-        height={15 * scale}
-        rx={3 * scale}
-        style={paint('wood')}
-      />
+      <Plate y={box.y - 1.5 * scale} width={8 * scale} height={15 * scale} rx={3 * scale} fill="var(--scene-wood)" />
       <Presence>
         {isConfirmed && (
           <Appear x={width > 44 ? width / 2 + 2 : 0} y={height * 0.2}>
@@ -179,12 +151,11 @@ function Vote({ office, id, digest, isOld, isMasked, isConfirmed }: VoteProps) {
 }
 
 /** The seal of a commit. */
-export function Confirm({ r }: { r: number }) {
-  return (
-    <g transform={`scale(${r / 20})`}>
-      <circle r={25} fill={PAPER} />
-      <Seal r={20} color={SEAL_GREEN} />
-      <path className="generals-line" d="M-8 0l6 6 10 -12" stroke="#fff" strokeWidth={4} />
-    </g>
-  )
-}
+export const Confirm = ({ r }: { r: number }) => (
+  <>
+    <circle r={1.25 * r} fill={PAPER} />
+    <Seal r={r} color={SEAL_GREEN}>
+      <Stroke d="M-6.4 0l4.8 4.8 8 -9.6" color="#fff" width={3.2} />
+    </Seal>
+  </>
+)

@@ -41,11 +41,11 @@ const CLIENTS = ['c1', 'c2']
 
 type Sides = readonly (readonly ProcessId[])[]
 
-export const layOutStory = (room: Room, processes: readonly Standing[]) =>
+export const layOutStory = (room: Room, _sides: Sides, processes: readonly Standing[]) =>
   layoutOf(officeOf(room, processes, true), false)
 
 /** Each side of a cut stands together, with its clients at its end of the counter. */
-export function layOutLogs(room: Room, processes: readonly Standing[], sides: Sides): ReplicasLayout {
+export function layOutLogs(room: Room, sides: Sides, processes: readonly Standing[]): ReplicasLayout {
   const office = officeOf(room, processes, false)
   if (sides.length < 2) return layoutOf(office, false)
   const [ada, ben] = CLIENTS.map((client) =>

@@ -1,4 +1,4 @@
-import { type Cell, hueColor, middleOf, TableStage } from '../../../../ui/index.ts'
+import { type Box, type Cell, hueColor, middleOf, TableStage } from '../../../../ui/index.ts'
 import { personOf } from '../../view-model/describe.ts'
 import type { LieutenantView } from '../../view-model/view-types.ts'
 import { hueOfOrder } from '../figures/paint.ts'
@@ -35,15 +35,19 @@ export function Boards(props: SheetProps) {
   )
 }
 
+const feetIn = (box: Box, size: number) => ({
+  x: middleOf(box).x - 1.9 * size,
+  y: box.y + box.height - 2,
+  size: box.height * 0.72,
+})
+
 const headOf = ({ id, decided }: LieutenantView): Cell => ({
   text: id,
   color: 'var(--ink)',
   room: [0, 2.2],
   draw: (box, size) =>
     box.width > 6 * size && (
-      <g transform={`translate(${middleOf(box).x - 1.9 * size} ${box.y + box.height - 2})`}>
-        <Warrior rank="general" size={box.height * 0.72} hue={hueOfOrder(decided)} facing="front" does={decided} />
-      </g>
+      <Warrior {...feetIn(box, size)} rank="general" hue={hueOfOrder(decided)} facing="front" does={decided} />
     ),
 })
 

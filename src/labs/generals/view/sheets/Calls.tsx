@@ -16,19 +16,16 @@ const REQUEST = { from: 'shop', to: 'bank', color: hueColor(1) }
 const ANSWER = { from: 'bank', to: 'shop', color: hueColor(2) }
 const RETRIES = { ...SILENCES, mishaps: SILENCES.mishaps.map((one) => ({ ...one, retry: 'steady', isOnce: true })) }
 
+const UNSEEN = 'What the shop sees of three calls'
+
 /** Three calls that time out for three reasons. */
 export function Silences(props: SheetProps) {
   const hasBank = useShows('bank')
   const hasRetries = useShows('retries', false)
   const title = hasRetries ? 'The same three calls, each with a retry' : 'What really happened in three calls'
+  const request = hasRetries ? RETRIES : SILENCES
   return (
-    <Played
-      key={title}
-      of={props}
-      title={hasBank ? title : 'What the shop sees of three calls'}
-      name="calls"
-      request={hasRetries ? RETRIES : SILENCES}
-    >
+    <Played key={title} of={props} title={hasBank ? title : UNSEEN} name="calls" request={request}>
       {(traces, room) =>
         traces.map((trace, i) => {
           const cause = `: ${SILENCES.mishaps[i]?.name.toLowerCase()}`

@@ -10,17 +10,11 @@ export function Nights(props: SheetProps) {
   const first = Number(useShows('third', false))
   const hasTeams = useShows('teams', false)
   const blind = `L${first + 1}`
+  const title = hasTeams
+    ? 'Six generals in three teams, with two traitors'
+    : `${blind} gets the same two letters in both nights`
   return (
-    <Played
-      of={props}
-      name="nights"
-      request={(props.world.config as GeneralsConfig).mistakes}
-      title={
-        hasTeams
-          ? 'Six generals in three teams, with two traitors'
-          : `${blind} gets the same two letters in both nights`
-      }
-    >
+    <Played of={props} name="nights" request={(props.world.config as GeneralsConfig).mistakes} title={title}>
       {(nights, room) =>
         nights
           .slice(first, first + 2)
@@ -68,24 +62,20 @@ function Triangle(props: Night & { box: Box; number: number; blind: string; hasT
         const { x, y } = spotOf(id)
         const isMasked = id === liar
         const does = isMasked ? null : decided
+        const hue = isMasked ? 0 : (hueOfOrder(does) ?? 7)
+        const name = id === 'C' ? { x: size * 0.6 + 8, y: -size } : { y: 19 }
         return (
           <g key={id} transform={`translate(${x} ${y + size / 2})`}>
             {(hasTeams ? [-0.3, 0.3] : [0]).map((shift) => (
-              <g key={shift} transform={`translate(${shift * size} 0)`}>
-                <Warrior
-                  rank="general"
-                  hue={isMasked ? 0 : (hueOfOrder(does) ?? 7)}
-                  facing="front"
-                  {...{ size, hair, isMasked, does }}
-                />
-              </g>
+              <Warrior
+                key={shift}
+                rank="general"
+                x={shift * size}
+                facing="front"
+                {...{ size, hue, hair, isMasked, does }}
+              />
             ))}
-            <Label
-              text={does ? `${id} ${does}s` : id}
-              {...(id === 'C' ? { x: size * 0.6 + 8, y: -size } : { y: 19 })}
-              size={15}
-              weight={700}
-            />
+            <Label text={does ? `${id} ${does}s` : id} {...name} size={15} weight={700} />
           </g>
         )
       })}

@@ -1,5 +1,5 @@
 import { castName, plural } from '../../../../kit/index.ts'
-import { Arrow, hueColor, Label, type Room } from '../../../../ui/index.ts'
+import { Arrow, hueColor, Label, pathThrough, type Room } from '../../../../ui/index.ts'
 import type { Sent } from '../../view-model/view-types.ts'
 import { Pane, Played, type SheetProps } from './Sheet.tsx'
 
@@ -21,7 +21,7 @@ export const Phases = (props: SheetProps) => (
 /** Time runs to the right, or downwards on a phone. */
 function Lanes({ sent, width, height, narrow }: Room & { sent: Sent[] }) {
   const ids = [...new Set(sent.map(({ from }) => from))].toSorted()
-  const start = narrow ? 26 : 56
+  const [start, nameSize] = narrow ? [26, 15] : [56, 20]
   const step = ((narrow ? height : width) - start) / PHASES.length
   const at = (id: string, phase: number) => {
     const share = ids.indexOf(id) / (ids.length - 1)
@@ -34,46 +34,27 @@ function Lanes({ sent, width, height, narrow }: Room & { sent: Sent[] }) {
         const box = narrow
           ? { x: 0, y: start + i * step, width, height: step - 3 }
           : { x: start + i * step, y: 0, width: step - 4, height }
+        const count = sent.filter((one) => one.type === type).length
         const words = narrow ? { x: 52, size: 13 } : { x: step / 2, size: 17 }
         return (
           <Pane key={type} box={box}>
             <Label {...words} text={plain} y={narrow ? 13 : 16} weight={700} />
             <Label {...words} text={`(${term})`} y={narrow ? 30 : 38} />
-            <Label
-              {...words}
-              text={plural(sent.filter((one) => one.type === type).length, 'message')}
-              y={narrow ? 47 : height - 17}
-              weight={640}
-            />
+            <Label {...words} text={plural(count, 'message')} y={narrow ? 47 : height - 17} weight={640} />
           </Pane>
         )
       })}
-      {ids.map((id) => {
-        const from = at(id, 0)
-        const to = at(id, PHASES.length)
-        return (
-          <g key={id}>
-            <path d={`M${from.x} ${from.y}L${to.x} ${to.y}`} stroke="var(--line-strong)" strokeWidth={3} />
-            <Label
-              text={id === 'c1' ? castName(id) : id}
-              {...at(id, -start / step / 2)}
-              size={narrow ? 15 : 20}
-              weight={700}
-            />
-          </g>
-        )
-      })}
+      {ids.map((id) => (
+        <g key={id}>
+          <path d={pathThrough([at(id, 0), at(id, PHASES.length)])} stroke="var(--line-strong)" strokeWidth={3} />
+          <Label text={id === 'c1' ? castName(id) : id} {...at(id, -start / step / 2)} size={nameSize} weight={700} />
+        </g>
+      ))}
       {sent.map(({ type, from, to }) => {
         const phase = PHASES.findIndex((one) => one.type === type)
+        const way = { from: at(from, phase + 0.06), to: at(to, phase + 0.92) }
         return (
-          <Arrow
-            key={type + from + to}
-            from={at(from, phase + 0.06)}
-            to={at(to, phase + 0.92)}
-            gap={8}
-            head={8}
-            color={hueColor([from, to].includes('c1') ? 4 : 6)}
-          />
+          <Arrow key={type + from + to} {...way} gap={8} head={8} color={hueColor([from, to].includes('c1') ? 4 : 6)} />
         )
       })}
     </>

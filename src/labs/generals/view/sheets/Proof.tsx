@@ -1,8 +1,8 @@
 import { range } from 'd3'
-import { Arrow, between, type Box, hueColor, Label, useShows } from '../../../../ui/index.ts'
+import { Arrow, between, type Box, Cross, hueColor, Label, useShows } from '../../../../ui/index.ts'
 import { armyName } from '../../view-model/describe.ts'
 import { Warrior } from '../figures/Warrior.tsx'
-import { Lost, Pane, placeOf, Sheet, type SheetProps } from './Sheet.tsx'
+import { Pane, placeOf, Sheet, type SheetProps } from './Sheet.tsx'
 
 const MOST_NIGHTS = 5
 
@@ -57,6 +57,7 @@ function Night(props: ExchangeProps & { name: string; narrow: boolean; blind: st
     ? { x: 22, y: 6, width: width * 0.27, height: height - 12 }
     : { x: width * 0.18, y: 34, width: width * 0.64, height: height - 114 }
   const duty = arrived === 0 ? ['✕ attack without an order', '✕ attack, no order'] : 'both must attack'
+  const tone = arrived === 0 && !isOpen ? 'var(--bad)' : undefined
   return (
     <Pane box={box}>
       <Label {...text} text={name} y={top} size={size} weight={700} />
@@ -72,14 +73,7 @@ function Night(props: ExchangeProps & { name: string; narrow: boolean; blind: st
           color={blind ? `color-mix(in srgb, ${hueColor(blind === 'A1' ? 1 : 2)} 75%, var(--ink))` : undefined}
         />
       )}
-      <Label
-        {...text}
-        text={isOpen ? '?' : duty}
-        y={bottom}
-        size={size}
-        weight={700}
-        color={arrived === 0 && !isOpen ? 'var(--bad)' : undefined}
-      />
+      <Label {...text} text={isOpen ? '?' : duty} y={bottom} size={size} weight={700} color={tone} />
     </Pane>
   )
 }
@@ -88,6 +82,7 @@ function Night(props: ExchangeProps & { name: string; narrow: boolean; blind: st
 function Exchange({ box, words, arrived, marked }: ExchangeProps) {
   const head = box.height > 110 ? box.height * 0.3 : 0
   const pitch = (box.height - head - 8) / words
+  const number = { size: pitch > 20 ? 18 : 14, weight: 700 }
   const at = (n: number) => ({ x: box.x + (n % 2) * box.width, y: box.y + head + 6 + n * pitch })
   return (
     <>
@@ -107,16 +102,8 @@ function Exchange({ box, words, arrived, marked }: ExchangeProps) {
         return (
           <g key={n}>
             <Arrow from={at(n)} to={to} color={color} width={pitch > 20 ? 3 : 2} dashed={isLost} gap={isLost ? 8 : 2} />
-            {isLost && <Lost {...to} />}
-            {pitch > 8 && !isLost && (
-              <Label
-                text={`${n + 1}`}
-                x={to.x + (n % 2 ? -11 : 11)}
-                y={to.y - 4}
-                size={pitch > 20 ? 18 : 14}
-                weight={700}
-              />
-            )}
+            {isLost && <Cross {...to} width={4} color="var(--bad)" />}
+            {pitch > 8 && !isLost && <Label {...number} text={`${n + 1}`} x={to.x + (n % 2 ? -11 : 11)} y={to.y - 4} />}
           </g>
         )
       })}

@@ -21,25 +21,14 @@ import { MachineMask } from '../figures/Mask.tsx'
 import { type Progress, progressOf } from '../../view-model/progress.ts'
 import { Sheet, type SheetProps } from './Sheet.tsx'
 
-function Robot({
-  of: { view },
-  id,
-  x,
-  y,
-  size,
-  crowned = false,
-}: Point & { of: SheetProps; id: string; size: number; crowned?: boolean }) {
-  const { status = 'up', traitor = null } = personOf(view, id) ?? {}
+function Robot(props: Point & { of: SheetProps; id: string; size: number; crowned?: boolean }) {
+  const { id, x, y, size, crowned = false } = props
+  const { status = 'up', traitor = null } = personOf(props.of.view, id) ?? {}
   const isMasked = useShows('masks') && traitor !== null
+  const color = hueColor(isMasked ? 0 : 6)
   return (
     <g transform={`translate(${x} ${y})`}>
-      <Machine
-        {...{ size, status, crowned }}
-        color={hueColor(isMasked ? 0 : 6)}
-        text={id}
-        face="calm"
-        filled={isMasked}
-      />
+      <Machine {...{ size, color, status, crowned }} text={id} filled={isMasked} />
       {isMasked && <MachineMask size={size} />}
     </g>
   )
@@ -68,16 +57,10 @@ export function ViewChange(props: SheetProps) {
     const sale = isLoyal && hasProposal ? executed : null
     const robot: Cell = {
       room: [3, 2.9],
-      draw: (box, size) => (
-        <Robot
-          of={props}
-          id={id}
-          x={middleOf(box).x}
-          y={middleOf(box).y + size / 4}
-          size={size * 2.1}
-          crowned={id === leader?.id}
-        />
-      ),
+      draw(box, size) {
+        const { x, y } = middleOf(box)
+        return <Robot of={props} id={id} x={x} y={y + size / 4} size={size * 2.1} crowned={id === leader?.id} />
+      },
     }
     const cells = [
       robot,
@@ -88,15 +71,8 @@ export function ViewChange(props: SheetProps) {
     return { cells, lit: log.split !== null && Boolean(sale) && 'var(--bad)' }
   })
   const votes = `${isReporting ? 'Reports' : 'Has counted'} (a quorum is ${log.quorum})`
-  return (
-    <TableStage
-      of={props}
-      className="generals"
-      title={log.split ? `${title}. ✕ Sold twice` : title}
-      heads={['', '', votes, 'Sale']}
-      rows={rows}
-    />
-  )
+  const heading = log.split ? `${title}. ✕ Sold twice` : title
+  return <TableStage of={props} className="generals" title={heading} heads={['', '', votes, 'Sale']} rows={rows} />
 }
 
 /** The colour of a request, or an empty place without one. */
@@ -125,50 +101,31 @@ export function Replies(props: SheetProps) {
   const { inbox, clients = [], replicas = [] } = props.view.log ?? {}
   const { client = 'c1', replies = {} } = inbox ?? {}
   const isDone = clients.find(({ id }) => id === client)?.waitsFor === null
+  const title = isDone ? `✓ ${castName(client)} has enough matching replies` : `${castName(client)} collects replies`
   return (
-    <Sheet
-      of={props}
-      title={isDone ? `✓ ${castName(client)} has enough matching replies` : `${castName(client)} collects replies`}
-    >
+    <Sheet of={props} title={title}>
       {({ width, height }) => {
         const size = Math.min(height * 0.27, (width * 0.7) / replicas.length)
         const tall = height * 0.4
+        const silence = { text: ['no reply yet', 'not yet'], size: 18, color: 'var(--dim)' }
         return (
           <>
-            <Person
-              who={client}
-              x={width / 2}
-              y={height - 4}
-              size={tall}
-              facing="front"
-              mood={isDone ? 'happy' : 'worried'}
-            />
+            <Person who={client} x={width / 2} y={height - 4} size={tall} mood={isDone ? 'happy' : 'worried'} />
             {replicas.map(({ id, leads }, i) => {
               const side = (i + 0.5) / replicas.length - 0.5
               const reply = replies[id]
               const from = { x: width * (0.5 + side), y: size * 1.3 + 10 }
               const to = { x: width / 2 + side * tall * 1.3, y: height - tall * (1.2 - 1.6 * Math.abs(side)) }
-              const color = hueColor(reply === 'done' ? 4 : 1)
+              const [text, color] = reply === 'done' ? ['sold', hueColor(4)] : ['other reply', hueColor(1)]
               return (
                 <g key={id}>
                   <Robot of={props} {...{ id, size }} x={from.x} y={size * 0.8} crowned={leads} />
                   {reply === undefined ? (
-                    <Label
-                      text={['no reply yet', 'not yet']}
-                      x={from.x}
-                      y={from.y + 10}
-                      width={size * 1.2}
-                      size={18}
-                      color="var(--dim)"
-                    />
+                    <Label {...silence} x={from.x} y={from.y + 10} width={size * 1.2} />
                   ) : (
                     <>
                       <Arrow {...{ from, to, color }} width={4} />
-                      <Pill
-                        {...between(from, to, 0.4)}
-                        text={reply === 'done' ? 'sold' : 'other reply'}
-                        color={color}
-                      />
+                      <Pill {...between(from, to, 0.4)} text={text} color={color} />
                     </>
                   )}
                 </g>
@@ -189,47 +146,27 @@ export function Overlap(props: SheetProps) {
   const names = reports.length > 0 ? ['Reported', 'Confirmed'] : ['One quorum', 'Another quorum']
   const liars = ids.filter((id) => personOf(props.view, id)?.traitor)
   const order = ids.filter((id) => !liars.includes(id)).toSpliced(rest, 0, ...liars)
+  const title = `Two quorums share at least ${quorum} + ${quorum} − ${ids.length} = ${quorum - rest} servers`
   return (
-    <Sheet
-      of={props}
-      title={`Two quorums share at least ${quorum} + ${quorum} − ${ids.length} = ${quorum - rest} servers`}
-    >
+    <Sheet of={props} title={title}>
       {({ width, height, narrow }) => {
         const step = width / ids.length
         const size = Math.min(step * (narrow ? 0.84 : 0.68), height * 0.32)
-        const words = { size: narrow ? 15 : 22, weight: 700 }
+        const frame = { width: quorum * step, height: height * 0.8, rx: 16, fillOpacity: 0.13, strokeWidth: 2.5 }
+        const words = { x: frame.width / 2, size: narrow ? 15 : 22, weight: 700 }
+        const note = { y: size / 2 + 22, size: narrow ? 13 : 20, weight: 640 }
         return (
           <>
             {names.map((name, i) => (
               <g key={name} transform={`translate(${i * rest * step} ${i * height * 0.2})`}>
-                <rect
-                  width={quorum * step}
-                  height={height * 0.8}
-                  rx={16}
-                  fill={hueColor(i ? 3 : 1)}
-                  fillOpacity={0.13}
-                  stroke={hueColor(i ? 3 : 1)}
-                  strokeWidth={2.5}
-                />
-                <Label
-                  {...words}
-                  text={`${name}: ${quorum} servers`}
-                  x={(quorum * step) / 2}
-                  y={height * (0.1 + 0.6 * i)}
-                />
+                <rect {...frame} fill={hueColor(i ? 3 : 1)} stroke={hueColor(i ? 3 : 1)} />
+                <Label {...words} text={`${name}: ${quorum} servers`} y={height * (0.1 + 0.6 * i)} />
               </g>
             ))}
             {order.map((id, i) => (
               <g key={id} transform={`translate(${(i + 0.5) * step} ${height * 0.47})`}>
                 <Robot of={props} {...{ id, size }} x={0} y={0} />
-                {i >= rest && i < quorum && (
-                  <Label
-                    text={liars.includes(id) ? 'liar' : 'honest'}
-                    y={size / 2 + 22}
-                    size={narrow ? 13 : 20}
-                    weight={640}
-                  />
-                )}
+                {i >= rest && i < quorum && <Label {...note} text={liars.includes(id) ? 'liar' : 'honest'} />}
               </g>
             ))}
           </>
