@@ -108,7 +108,7 @@ it('stands a cut-off miner at its own block, and counts the risk without it', as
     hasStreet: true,
     hasBuyer: false,
   }
-  const { spots, xOf } = layoutOf(cast, { width: 1240, height: 476, narrow: false })
+  const { spots, xOf } = layoutOf({ width: 1240, height: 476, narrow: false }, cast)
   expect(spots.get('n1')?.x).toBeLessThan(xOf(5))
   expect(runningShare(view, must(nodes[3], 'n4'), context.world)).toBe(0.39)
   expect(situation.text).toBe('Ben waits for the payment: it is only at n1 and n4, beyond the cut.')

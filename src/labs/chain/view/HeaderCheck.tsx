@@ -1,7 +1,8 @@
 import { useState } from 'react'
+import { Facts } from '../../../ui/index.ts'
 import { GENESIS_HEADER, readHeader } from '../studies/read-header.ts'
 
-function check(hex: string): { verdict: string; fields: [string, string | number][] } {
+function check(hex: string): { verdict: string; fields: [string, string][] } {
   try {
     const { hash, target, parent, merkleRoot, version, time, bits, nonce, problem } = readHeader(hex)
     const fields = {
@@ -16,7 +17,7 @@ function check(hex: string): { verdict: string; fields: [string, string | number
     }
     return {
       verdict: problem === null ? 'Valid proof of work: the hash is below the target.' : `Invalid: ${problem}.`,
-      fields: Object.entries(fields),
+      fields: Object.entries(fields).map(([name, value]) => [name, `${value}`]),
     }
   } catch (error) {
     return { verdict: (error as Error).message, fields: [] }
@@ -34,14 +35,7 @@ export function HeaderCheck() {
         <textarea rows={4} spellCheck={false} value={hex} onChange={({ target }) => setHex(target.value)} />
       </label>
       <output>{verdict}</output>
-      <dl>
-        {fields.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <Facts facts={fields} />
     </div>
   )
 }

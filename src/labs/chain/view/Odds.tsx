@@ -1,18 +1,20 @@
-import { scaleLinear, scaleLog } from 'd3'
+import { range, scaleLinear, scaleLog } from 'd3'
 import { useMemo } from 'react'
 import { percent, plural } from '../../../kit/index.ts'
 import {
-  Awaited,
   type Box,
   Card,
   Chart,
+  DiagramStage,
+  inset,
   Label,
   type LabProps,
+  middleOf,
   Outdoors,
   type Plot,
   type Room,
-  Scene,
   StagePart,
+  Stroke,
   useShows,
 } from '../../../ui/index.ts'
 import { overtakes, type Race, RACES, SAFE, safeDepth } from '../studies/odds.ts'
@@ -22,10 +24,10 @@ import { leastRoom } from './mine/layout.ts'
 import { oddsText } from './surface/Board.tsx'
 import { useRaces } from './use-races.ts'
 
-function layout(room: Room) {
-  const { width, height, narrow } = room
+/** The cards of the races and of the formula. */
+function layOut({ width, height, narrow }: Room): [Box, Box] {
   const share = narrow ? 0.43 : 0.4
-  const [races, chart] = narrow
+  return narrow
     ? [
         { x: 6, y: 6, width: width - 12, height: height * share - 6 },
         { x: 6, y: height * share + 8, width: width - 12, height: height * (1 - share) - 14 },
@@ -34,47 +36,35 @@ function layout(room: Room) {
         { x: 18, y: 14, width: width * share - 18, height: height - 28 },
         { x: width * share + 16, y: 14, width: width * (1 - share) - 34, height: height - 28 },
       ]
-  return { ...room, spots: new Map(), races, chart }
 }
-
-const noMessages = () => null
 
 /** A hundred double spends as the engine plays them, beside the formula for each number of confirmations. */
 export function Odds(props: LabProps<ChainView>) {
-  const { nodes, config } = props.view
-  const share = nodes.at(-1)?.share ?? 0
-  const races = useRaces(props.study, Math.round(100 * share), config.confirmations)
+  const { share, depth, races, isBusy } = useRaces(props)
   return (
-    <>
-      <Scene
-        {...props}
-        className="chain"
-        label="The odds of a double spend"
-        layout={layout}
-        least={leastRoom}
-        message={noMessages}
-        cuts="none"
-      >
-        {(laid) => (
+    <DiagramStage of={props} className="chain" label="The odds of a double spend" least={leastRoom} isBusy={isBusy}>
+      {(room) => {
+        const { width, height, narrow } = room
+        const [sample, chart] = layOut(room)
+        return (
           <>
-            <Outdoors width={laid.width} height={laid.height} horizon={laid.height * 0.8} />
-            <Card {...laid.races} />
+            <Outdoors width={width} height={height} horizon={height * 0.8} />
+            <Card {...sample} />
             <Races
-              box={laid.races}
+              box={sample}
               races={races.length === 0 ? `Playing ${RACES} attacks…` : races}
-              narrow={laid.narrow}
-              depth={config.confirmations}
+              {...{ narrow, depth }}
             />
-
-            <Card {...laid.chart} />
-            <Curve box={laid.chart} share={share} depth={config.confirmations} narrow={laid.narrow} />
+            <Card {...chart} />
+            <Curve box={chart} {...{ share, depth, narrow }} />
           </>
-        )}
-      </Scene>
-      {typeof races !== 'string' && races.length < RACES && <Awaited />}
-    </>
+        )
+      }}
+    </DiagramStage>
   )
 }
+
+const SAMPLE = ['A sample. Public branch above, secret below', 'public branch above, secret below']
 
 function Races({ box, races, narrow, depth }: { box: Box; races: Race[] | string; narrow: boolean; depth: number }) {
   const line = { x: box.x + box.width / 2, width: box.width - 20 }
@@ -85,22 +75,11 @@ function Races({ box, races, narrow, depth }: { box: Box; races: Race[] | string
   const width = (box.width - 28) / 10
   const height = (box.height - top - 10) / 10
   const stolen = races.filter(({ isStolen }) => isStolen).length
+  const title = `${stolen} of ${races.length} attacks undo ${plural(depth, 'confirmation')}`
   return (
     <>
-      <Label
-        {...line}
-        text={`${stolen} of ${races.length} attacks undo ${plural(depth, 'confirmation')}`}
-        y={box.y + top * 0.36}
-        size={20}
-        weight={700}
-      />
-      <Label
-        {...line}
-        text={['A sample. Public branch above, secret below', 'public branch above, secret below']}
-        y={box.y + top * 0.74}
-        size={14}
-        color="var(--dim)"
-      />
+      <Label {...line} text={title} y={box.y + top * 0.36} size={20} weight={700} />
+      <Label {...line} text={SAMPLE} y={box.y + top * 0.74} size={14} color="var(--dim)" />
       {sorted.map(({ isStolen, honest, secret }, i) => {
         const x = box.x + 14 + (i % 10) * width
         const y = box.y + top + Math.floor(i / 10) * height
@@ -122,19 +101,24 @@ const POINTS = 40
 /** The axis stays the same up to 30 % of the hash power, so that those curves can be compared. */
 const LEAST_DEPTH = 34
 
+function curveOf(share: number, depth: number) {
+  const safe = safeDepth(share)
+  const last = Math.ceil(Math.max(LEAST_DEPTH, depth, (safe ?? 0) * 1.15))
+  const depths = new Set(range(POINTS + 1).map((i) => Math.round((i * last) / POINTS)))
+  const all = [...depths].map((one) => [one, overtakes(share, one).ahead] as const)
+  return { safe, last, depth, points: all.filter(([, odds]) => odds >= LOWEST), now: overtakes(share, depth).ahead }
+}
+
+const ODDS = {
+  scale: scaleLog([LOWEST, 1], []),
+  ticks: [1, 0.1, 0.01, SAFE],
+  format: (odds: number) => `${100 * odds} %`,
+  grid: true,
+}
+
 function Curve({ box, share, depth, narrow }: { box: Box; share: number; depth: number; narrow: boolean }) {
-  const { safe, last, points, now } = useMemo(() => {
-    const found = safeDepth(share)
-    const end = Math.ceil(Math.max(LEAST_DEPTH, depth, (found ?? 0) * 1.15))
-    const depths = new Set(Array.from({ length: POINTS + 1 }, (_, i) => Math.round((i * end) / POINTS)))
-    const all = [...depths].map((one) => [one, overtakes(share, one).ahead] as const)
-    return {
-      safe: found,
-      last: end,
-      points: all.filter(([, odds]) => odds >= LOWEST),
-      now: overtakes(share, depth).ahead,
-    }
-  }, [share, depth])
+  const curve = useMemo(() => curveOf(share, depth), [share, depth])
+  const { safe, last, now } = curve
   const [top, size] = narrow ? [46, 13] : [66, 15]
   const inner = { x: box.x + 66, y: box.y + top, width: box.width - 90, height: box.height - top - 46 }
   const title = [
@@ -142,47 +126,20 @@ function Curve({ box, share, depth, narrow }: { box: Box; share: number; depth: 
     `Ben’s risk against ${percent(share)}`,
   ]
   const limit = safe === null ? 'never below 0.1 %' : `below 0.1 % after ${count(safe)}`
+  const label = `${oddsText(now)} after ${plural(depth, 'confirmation')}, and ${limit}`
+  const head = inset({ ...box, height: narrow ? 34 : 44 }, 10, 0)
   return (
     <>
-      <Label
-        text={title}
-        x={box.x + box.width / 2}
-        y={box.y + (narrow ? 17 : 22)}
-        width={box.width - 20}
-        size={narrow ? 16 : 20}
-        weight={700}
-      />
-      <Label
-        text="confirmations"
-        x={inner.x + inner.width / 2}
-        y={box.y + box.height - 14}
-        size={size}
-        color="var(--dim)"
-      />
-      <Chart
-        box={inner}
-        label={`${oddsText(now)} after ${plural(depth, 'confirmation')}, and ${limit}`}
-        fontSize={size}
-        x={{ scale: scaleLinear([0, last], []) }}
-        y={{
-          scale: scaleLog([LOWEST, 1], []),
-          ticks: [1, 0.1, 0.01, SAFE],
-          format: (odds) => `${100 * odds} %`,
-          grid: true,
-        }}
-      >
-        {(plot) => <Marks {...{ plot, points, depth, now, safe, last, limit, size }} />}
+      <Label text={title} box={head} size={narrow ? 16 : 20} weight={700} />
+      <Label text="confirmations" x={middleOf(inner).x} y={box.y + box.height - 14} size={size} color="var(--dim)" />
+      <Chart box={inner} label={label} fontSize={size} x={{ scale: scaleLinear([0, last], []) }} y={ODDS}>
+        {(plot) => <Marks {...curve} {...{ plot, limit, size }} />}
       </Chart>
     </>
   )
 }
 
-interface MarksProps extends Record<'depth' | 'now' | 'last' | 'size', number> {
-  plot: Plot
-  points: readonly (readonly [depth: number, odds: number])[]
-  safe: number | null
-  limit: string
-}
+type MarksProps = ReturnType<typeof curveOf> & { plot: Plot; limit: string; size: number }
 
 /** The curve, the merchant's place on it, and where it crosses 0.1 %. */
 function Marks({ plot: { x, y, path }, points, depth, now, safe, last, limit, size }: MarksProps) {
@@ -193,14 +150,12 @@ function Marks({ plot: { x, y, path }, points, depth, now, safe, last, limit, si
   const isCrowded = hasSafe && ((isLate && safe !== null) || now < SAFE)
   const rise = isCrowded ? Math.min(dotY - y(1), (y(LOWEST) - y(1)) / 2) : isLate && safe !== null ? -22 : 15
   const isRoomy = x(safe ?? last) - x(0) > size * 11
+  const drop = safe === null ? '' : `V${y(LOWEST)}`
   const pastMarks = Math.max(x(safe ?? 0), isLate ? 0 : dotX)
   return (
     <>
       <StagePart name="safe">
-        <path
-          className="chain-safe"
-          d={`M${x(0)} ${y(SAFE)}H${x(safe ?? last)}${safe === null ? '' : `V${y(LOWEST)}`}`}
-        />
+        <path className="chain-safe" d={`M${x(0)} ${y(SAFE)}H${x(safe ?? last)}${drop}`} />
         <Label
           text={limit}
           x={isRoomy ? x(0) + 8 : Math.min(pastMarks + 8, x(last) - size * 10)}
@@ -211,9 +166,9 @@ function Marks({ plot: { x, y, path }, points, depth, now, safe, last, limit, si
           color="var(--ok)"
         />
       </StagePart>
-      <path className="chain-curve" d={path(points)} />
+      <Stroke d={path(points)} color={ATTACKER} width={3.5} />
       <circle cx={dotX} cy={dotY} r={7} style={{ fill: ATTACKER }} />
-      {rise > 20 && <path className="chain-curve" d={`M${dotX} ${dotY}v${12 - rise}`} style={{ strokeWidth: 1.5 }} />}
+      {rise > 20 && <Stroke d={`M${dotX} ${dotY}v${12 - rise}`} color={ATTACKER} width={1.5} />}
       <Label
         text={`${oddsText(now)} after ${depth}`}
         x={isLate ? Math.min(dotX + (rise < 0 ? 0 : 60), x(last) + 14) : dotX + 8}

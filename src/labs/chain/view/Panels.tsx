@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { percent } from '../../../kit/index.ts'
-import { type Column, DataTable, type LabProps } from '../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../ui/index.ts'
 import { overtakes } from '../studies/odds.ts'
 import type { ChainView, NodeView } from '../view-model/view-types.ts'
 
@@ -14,10 +14,9 @@ export function MinersPanel({ view: { nodes, counted } }: LabProps<ChainView>) {
     { title: 'Mempool', cell: ({ mempool }) => mempool },
   ]
   return (
-    <section className="section">
-      <h3 className="section-title">Hash power, and share of the last {counted} blocks</h3>
-      <DataTable columns={columns} rows={nodes} rowKey={({ id }) => id} dense />
-    </section>
+    <Section title={`Hash power, and share of the last ${counted} blocks`}>
+      <DataTable columns={columns} rows={nodes} dense />
+    </Section>
   )
 }
 
@@ -36,17 +35,16 @@ export function OddsPanel({ view }: LabProps<ChainView>) {
     column('Nakamoto', 'nakamoto'),
   ]
   return (
-    <section className="section">
-      <h3 className="section-title">How many confirmations are enough?</h3>
+    <Section title="How many confirmations are enough?">
       <label>
         Attacker’s hash power: {power} %{' '}
         <input type="range" min={1} max={90} value={power} onChange={({ target }) => setPower(Number(target.value))} />
       </label>
-      <DataTable columns={columns} rows={DEPTHS} rowKey={String} dense />
+      <DataTable columns={columns} rows={DEPTHS} dense />
       <p>
         Nodes keep the first of two equal branches, so the attacker must get ahead. The white paper approximates the
         odds of drawing level.
       </p>
-    </section>
+    </Section>
   )
 }

@@ -3,39 +3,30 @@ import {
   type Box,
   Card,
   clamp,
+  DiagramStage,
   Label,
   type LabProps,
   Machine,
   Outdoors,
   type Room,
-  Scene,
   StagePart,
+  Stroke,
   useShows,
 } from '../../../ui/index.ts'
 import type { ChainView } from '../view-model/view-types.ts'
 import { ATTACKER, count, Gear, SHARED } from './marks.tsx'
 import { leastRoom } from './mine/layout.ts'
 
-function layout(room: Room) {
+function layOut(room: Room) {
   const width = Math.min(1160, room.width - (room.narrow ? 12 : 36))
   const height = Math.min(440, room.height - 20)
   const card = { x: (room.width - width) / 2, y: (room.height - height) / 2, width, height }
   const robot = room.narrow ? 0 : Math.min(76, height * 0.2)
   const tall = (height - 86) / 2
   const left = robot * 1.5 + 14
-  const box = (y: number, own: number): Box => ({
-    x: card.x + left,
-    y: card.y + y,
-    width: width - left - 16,
-    height: own,
-  })
-  return {
-    ...room,
-    spots: new Map(),
-    card,
-    robot,
-    rows: [box(6, tall), box(6 + tall, tall), box(height - 78, 70)] as const,
-  }
+  const band = { x: card.x + left, width: width - left - 16, height: tall }
+  const shares = { ...band, y: card.y + height - 78, height: 70 }
+  return { card, robot, upper: { ...band, y: card.y + 6 }, lower: { ...band, y: card.y + 6 + tall }, shares }
 }
 
 /** Every block that the last node and the others have found, which of them are stale, and the shares of the rest. */
@@ -47,36 +38,23 @@ export function Rewards(props: LabProps<ChainView>) {
   const fair = Math.round(expected * share)
   // The scale depends on the time only, so that runs can be compared.
   const most = Math.max(1, expected * 0.82, height + stale - own - ownStale, own + ownStale)
+  const others = { name: 'The others', kept: height - own, stale: Math.max(0, stale - ownStale) }
+  const found = (own + ownStale) / Math.max(1, height + stale)
   return (
-    <Scene
-      {...props}
-      className="chain"
-      label={`The blocks that ${id} has earned`}
-      layout={layout}
-      least={leastRoom}
-      cuts="none"
-    >
-      {({ width, card, rows, robot, ...laid }) => (
-        <>
-          <Outdoors width={width} height={laid.height} horizon={laid.height * 0.8} />
-          <Card {...card} />
-          <Found box={rows[0]} name={id} kept={own} stale={ownStale} {...{ most, robot, fair }} />
-          <Found
-            box={rows[1]}
-            name="The others"
-            kept={height - own}
-            stale={Math.max(0, stale - ownStale)}
-            {...{ most, robot }}
-          />
-          <Shares
-            box={rows[2]}
-            {...{ id, share }}
-            found={(own + ownStale) / Math.max(1, height + stale)}
-            kept={own / Math.max(1, height)}
-          />
-        </>
-      )}
-    </Scene>
+    <DiagramStage of={props} className="chain" label={`The blocks that ${id} has earned`} least={leastRoom}>
+      {(room) => {
+        const { card, robot, upper, lower, shares } = layOut(room)
+        return (
+          <>
+            <Outdoors width={room.width} height={room.height} horizon={room.height * 0.8} />
+            <Card {...card} />
+            <Found box={upper} name={id} kept={own} stale={ownStale} {...{ most, robot, fair }} />
+            <Found box={lower} {...others} {...{ most, robot }} />
+            <Shares box={shares} {...{ id, share, found }} kept={own / Math.max(1, height)} />
+          </>
+        )
+      }}
+    </DiagramStage>
   )
 }
 
@@ -101,7 +79,7 @@ function Found({ box, name, kept, stale, most, robot, fair }: FoundProps) {
       return `M${x.toFixed(1)} ${y.toFixed(1)}h${side}v${side}h${-side}z`
     }).join('')
   const color = fair === undefined ? SHARED : ATTACKER
-  const solid = isSorted ? kept : kept + stale
+  const [solid, hollow] = isSorted ? [kept, stale] : [kept + stale, 0]
   const text = isSorted
     ? [
         `${name}: ${count(kept)} blocks in the chain, ${count(stale)} stale`,
@@ -114,26 +92,16 @@ function Found({ box, name, kept, stale, most, robot, fair }: FoundProps) {
     <>
       {robot > 0 && (
         <g transform={`translate(${box.x - robot * 0.85} ${box.y + box.height * 0.58})`}>
-          <Machine size={robot} text={fair === undefined ? '' : name} color={color} face="calm" status="up" />
+          <Machine size={robot} text={fair === undefined ? '' : name} color={color} status="up" />
           <Gear size={robot} isMasked={fair !== undefined} />
         </g>
       )}
       <Label text={text} x={box.x} y={box.y + 14} anchor="start" width={box.width} size={20} weight={700} />
       <path d={squares(0, solid, step * 0.8)} fill={color} />
-      <path
-        d={squares(solid, kept + stale - solid, step * 0.76)}
-        fill="var(--grey-soft)"
-        stroke="var(--dim)"
-        strokeWidth={0.7}
-      />
+      <path d={squares(solid, hollow, step * 0.76)} fill="var(--grey-soft)" stroke="var(--dim)" strokeWidth={0.7} />
       {fair !== undefined && (
         <StagePart name="honest">
-          <path
-            d={`M${mark - 1} ${top - 4}v${rows * step + 6}H${after}`}
-            fill="none"
-            stroke="var(--ink)"
-            strokeWidth={3}
-          />
+          <Stroke d={`M${mark - 1} ${top - 4}v${rows * step + 6}H${after}`} color="var(--ink)" width={3} />
           <Label
             text={[`honest mining: ${count(fair)} blocks`, `if honest: ${count(fair)}`]}
             x={after + 4}
@@ -150,15 +118,11 @@ function Found({ box, name, kept, stale, most, robot, fair }: FoundProps) {
 }
 
 /** The selfish miner's share, against a mark at its share of the hash power. */
-function Shares({
-  box,
-  id,
-  share,
-  found,
-  kept,
-}: { box: Box; id: string } & Record<'share' | 'found' | 'kept', number>) {
+function Shares(props: { box: Box; id: string } & Record<'share' | 'found' | 'kept', number>) {
+  const { box, id, share, found, kept } = props
   const [part, of] = useShows('earned') ? [kept, 'the chain'] : [found, 'all found']
   const x = box.x + box.width * share
+  const nameX = clamp(x, box.x + 96, box.x + box.width - 96)
   const bar = { y: box.y + 2, height: 40 }
   const text = [`${id} has ${percent(Math.round(part * 100) / 100)} of ${of}`, percent(Math.round(part * 100) / 100)]
   const width = box.width * Math.min(part, share) - 12
@@ -177,13 +141,7 @@ function Shares({
         className="on"
       />
       <path d={`M${x} ${bar.y - 4}v52`} stroke="var(--ink)" strokeWidth={3} />
-      <Label
-        text={`${percent(share)} of the hash power`}
-        x={clamp(x, box.x + 96, box.x + box.width - 96)}
-        y={bar.y + 60}
-        size={16}
-        weight={640}
-      />
+      <Label text={`${percent(share)} of the hash power`} x={nameX} y={bar.y + 60} size={16} weight={640} />
     </>
   )
 }

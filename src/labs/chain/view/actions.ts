@@ -8,17 +8,10 @@ import type { ChainView } from '../view-model/view-types.ts'
 
 export const offers: Offers<ChainView> = ({ nodes, config }, process) => {
   const node = nodes.find(({ id }) => id === process)
-  if (node === undefined)
-    return [
-      [
-        {
-          id: 'takeBack',
-          label: 'Spend the last coin again',
-          disabled: null,
-          command: { type: 'invoke', client: process, operation: { type: 'takeBack' } },
-        },
-      ],
-    ]
+  if (node === undefined) {
+    const command = { type: 'invoke', client: process, operation: { type: 'takeBack' } } as const
+    return [[{ id: 'takeBack', label: 'Spend the last coin again', disabled: null, command }]]
+  }
   const stopped = node.status === 'up' ? null : `${process} is not running`
   const offer = (label: string, action: NodeAction): Action => ({
     id: label,
@@ -57,11 +50,6 @@ export const offers: Offers<ChainView> = ({ nodes, config }, process) => {
       command: { type: 'configure', config: change },
     }
   })
-  return config.topic === 'work'
-    ? [blocks, powers]
-    : [
-        blocks,
-        strategies.map((strategy) => offer(capitalize(STRATEGY_TEXT[strategy]), { type: 'strategy', strategy })),
-        powers,
-      ]
+  const plans = strategies.map((strategy) => offer(capitalize(STRATEGY_TEXT[strategy]), { type: 'strategy', strategy }))
+  return config.topic === 'work' ? [blocks, powers] : [blocks, plans, powers]
 }

@@ -1,10 +1,13 @@
 import { useEffect, useState } from 'react'
 import type { LabProps } from '../../../ui/index.ts'
-import type { Race } from '../studies/odds.ts'
+import { type Race, RACES } from '../studies/odds.ts'
 import type { ChainView } from '../view-model/view-types.ts'
 
-/** The races played so far, or why there are none. */
-export function useRaces(study: LabProps<ChainView>['study'], power: number, confirmations: number): Race[] | string {
+/** The last node's double spends as far as they are played, or why there are none. */
+export function useRaces({ study, view }: LabProps<ChainView>) {
+  const { id, share = 0 } = view.nodes.at(-1) ?? {}
+  const { confirmations } = view.config
+  const power = Math.round(100 * share)
   const key = `${power} ${confirmations}`
   const [result, setResult] = useState<{ key: string; races: Race[] | string } | null>(null)
   // The races are played by an engine of their own.
@@ -12,5 +15,6 @@ export function useRaces(study: LabProps<ChainView>['study'], power: number, con
     const show = (races: unknown) => setResult({ key, races: races as Race[] | string })
     return study('races', { power, confirmations }, { progress: ({ soFar }) => show(soFar), done: show, failed: show })
   }, [study, key, power, confirmations])
-  return result?.key === key ? result.races : []
+  const races = result?.key === key ? result.races : []
+  return { id, share, depth: confirmations, races, isBusy: typeof races !== 'string' && races.length < RACES }
 }

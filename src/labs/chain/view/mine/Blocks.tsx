@@ -1,9 +1,19 @@
 import { clientName } from '../../../../kit/index.ts'
-import { Appear, Label, type LabProps, Mark, Marks, memoByValue, Presence, useShows } from '../../../../ui/index.ts'
+import {
+  Appear,
+  Label,
+  type LabProps,
+  Mark,
+  Marks,
+  memoByValue,
+  Plate,
+  Presence,
+  useShows,
+} from '../../../../ui/index.ts'
 import { SUBSIDY } from '../../protocol/block.ts'
 import type { Action } from '../../types.ts'
 import type { BlockView, ChainView } from '../../view-model/view-types.ts'
-import { type BlockLook, Coin, Cube } from '../marks.tsx'
+import { type BlockLook, Coin, colorIn, Cube, Link } from '../marks.tsx'
 import { blockColorOf } from './branches.ts'
 import { type MineLayout, NARROWEST } from './layout.ts'
 
@@ -21,7 +31,7 @@ interface Placed {
   isStranded: boolean
   /** Whether only the second branch has its hash, and its parent's. */
   isNew: { id: boolean; parent: boolean }
-  press: { label: string; process: string; action: Action } | null
+  press: { label: string; command: { type: 'act'; process: string; action: Action } } | null
 }
 
 function place(view: ChainView, { xOf, middle, lanes }: MineLayout): Placed[] {
@@ -34,13 +44,7 @@ function place(view: ChainView, { xOf, middle, lanes }: MineLayout): Placed[] {
       x: (xOf(block.height) + xOf(block.height - block.span + 1)) / 2,
       y: lanes[row - 1]?.y ?? middle,
       color: blockColorOf(view, block, row - 1),
-      look: block.isInvalid
-        ? 'invalid'
-        : state === 'abandoned'
-          ? 'stale'
-          : block.isSecret || state === 'stored'
-            ? 'secret'
-            : 'valid',
+      look: lookOf(block, state),
       isLinked: i > 0,
       isTorn: i > 0 && blocks[i - 1]?.id !== block.parent,
       isStranded: blocks[i - 1]?.isInvalid === true,
@@ -50,30 +54,33 @@ function place(view: ChainView, { xOf, middle, lanes }: MineLayout): Placed[] {
   )
 }
 
+function lookOf({ isInvalid, isSecret }: BlockView, state: string): BlockLook {
+  if (isInvalid) return 'invalid'
+  if (state === 'abandoned') return 'stale'
+  return isSecret || state === 'stored' ? 'secret' : 'valid'
+}
+
 /** Pressing a secret block publishes it with those before it. Pressing one with a real hash edits it in a copy. */
 function pressOf({ config }: ChainView, { isSecret, height, miner, id }: BlockView, state: string): Placed['press'] {
+  const act = (process: string, action: Action) => ({ type: 'act', process, action }) as const
   if (isSecret)
-    return { label: `Publish block ${height}`, process: miner, action: { type: 'publish', all: false, height } }
+    return { label: `Publish block ${height}`, command: act(miner, { type: 'publish', all: false, height }) }
   if (config.topic !== 'work' || state !== 'followed' || height === 0) return null
-  return { label: `Change block ${height}, hash ${id.slice(0, 8)}`, process: 'n1', action: { type: 'edit', height } }
+  return { label: `Change block ${height}, hash ${id.slice(0, 8)}`, command: act('n1', { type: 'edit', height }) }
 }
 
 /** Two branches that are longer than this show no hashes: then their lengths matter. */
 const MOST_WITH_HASHES = 6
 
 /** Blocks that are too narrow for a face. */
-function barsOf(
-  all: Placed[],
-  { step, blockHeight }: MineLayout,
-  heightOf: (block: BlockView) => number,
-  isReal: boolean,
-) {
+function barsOf(all: Placed[], layout: MineLayout, heightOf: (block: BlockView) => number, isReal: boolean) {
   return all.map(({ block, x, y, color, look }) => {
-    const width = step * block.span
+    const width = layout.step * block.span
     const height = heightOf(block)
+    const bar = { x: x - width / 2, y: y + layout.blockHeight / 2 - height, width: Math.max(0.5, width - 1), height }
     return (
-      <g key={`${block.id} ${y}`} className="chain-bar" data-look={look} style={{ color }}>
-        <rect x={x - width / 2} y={y + blockHeight / 2 - height} width={Math.max(0.5, width - 1)} height={height} />
+      <g key={`${block.id} ${y}`} data-look={look}>
+        <rect {...bar} fill={colorIn(look, color)} opacity={look === 'secret' ? 0.6 : 1} />
         {block.payment !== null && !isReal && <Coin {...{ x, y }} r={8} amount={block.payment.amount} />}
       </g>
     )
@@ -99,22 +106,14 @@ export function Blocks({ view, dispatch, layout }: LabProps<ChainView> & { layou
       <Presence>
         {all.map(({ block, x, y, press, ...rest }) => {
           const size = { width, height: Math.round(heightOf(block)), gap: Math.round(step - width) }
-          const face = (
-            <Face
-              {...{ block, showsHashes, showsReward, showsMiner, ...size, ...rest }}
-              drop={block.height === 0 && view.trunk.length === 1 ? 0 : Math.round((blockHeight - size.height) / 2)}
-            />
-          )
+          const drop = block.height === 0 && view.trunk.length === 1 ? 0 : Math.round((blockHeight - size.height) / 2)
+          const face = <Face {...{ block, drop, showsHashes, showsReward, showsMiner }} {...size} {...rest} />
           return (
             <Appear key={rest.look === 'invalid' ? `broken ${block.height} ${y}` : block.id} x={x - 2} y={y + 3}>
               {press === null ? (
                 face
               ) : (
-                <Mark
-                  id={block.id}
-                  label={press.label}
-                  onPress={() => dispatch({ type: 'act', process: press.process, action: press.action })}
-                >
+                <Mark id={block.id} label={press.label} onPress={() => dispatch(press.command)}>
                   {face}
                 </Mark>
               )}
@@ -144,16 +143,12 @@ const Face = memoByValue(function Face(props: FaceProps) {
   const link = hasHashes
     ? `${height / 2 - line * 0.6}c${gap} 0 0 ${-line} ${gap} ${-line}`
     : `${Math.max(0, height / 2 - 20)}h${gap}`
+  const tear = `M${-(width + gap) / 2} ${height / 2 - line * 1.1}m-7 -4h14m-14 8h14m-3 -15l-8 22`
   return (
     <g className="chain-block" data-block={block.height} data-look={look} transform={`translate(0 ${drop})`}>
       <Cube {...{ width, height, color, look }} />
-      {isTorn && hasHashes && (
-        <path
-          className="chain-torn"
-          d={`M${-(width + gap) / 2} ${height / 2 - line * 1.1}m-7 -4h14m-14 8h14m-3 -15l-8 22`}
-        />
-      )}
-      {isLinked && !isTorn && <path className="chain-link" d={`M${-width / 2 - gap} ${link}`} />}
+      {isTorn && hasHashes && <path className="chain-torn" d={tear} />}
+      {isLinked && !isTorn && <Link d={`M${-width / 2 - gap} ${link}`} />}
       {hasHashes ? <Header {...props} line={line} /> : <Contents {...props} />}
     </g>
   )
@@ -198,19 +193,6 @@ function paintOf(hash: string, height: number, isNew: boolean) {
     : { tint: 'var(--panel)', ink: undefined }
 }
 
-/** A frame around digits that are wrong. */
-const Miss = ({ x, y, ...size }: Record<'x' | 'y' | 'width' | 'height', number>) => (
-  <rect
-    x={x - size.width / 2}
-    y={y - size.height / 2}
-    {...size}
-    rx={4}
-    fill="none"
-    stroke="var(--fault)"
-    strokeWidth={2.5}
-  />
-)
-
 function rowsOf({ block: { id, parent, nonce, height }, isNew }: FaceProps, hasNonce: boolean) {
   const rows = [
     { name: 'hash', value: id.slice(0, 4), ...paintOf(id, height, isNew.id) },
@@ -235,20 +217,13 @@ function Header(props: FaceProps & { line: number }) {
   // In a block without a payment, a cheat changes who gets the reward.
   const isEdited = look === 'invalid' && !isLinked
   const author = isEdited ? { color, weight: 700 } : { color: 'var(--dim)' }
+  const title = { x: -edge, y: top, anchor: 'start', weight: 700, size: width < 70 ? 13 : 16 } as const
+  // A frame around digits that are wrong.
+  const miss = { x, width: chip, height: line * 0.92, rx: 4, fill: 'none', stroke: 'var(--fault)', strokeWidth: 2.5 }
   const mark = look === 'invalid' && (payment === null || width >= 76) ? ' ✕' : ''
   return (
     <>
-      {(payment === null || width >= 54) && (
-        <Label
-          text={`#${block.height}${mark}`}
-          x={-edge}
-          y={top}
-          anchor="start"
-          weight={700}
-          size={width < 70 ? 13 : 16}
-          color={color}
-        />
-      )}
+      {(payment === null || width >= 54) && <Label {...title} text={`#${block.height}${mark}`} color={color} />}
       {payment !== null && <Coin x={width >= 54 ? edge - 10 : 0} y={top} r={12} amount={payment.amount} />}
       {payment === null && block.height > 0 && hasNames && (showsMiner || !isLinked) && (
         <Label text={`by ${clientName(miner)}`} x={edge} y={top} anchor="end" size={14} {...author} />
@@ -259,19 +234,12 @@ function Header(props: FaceProps & { line: number }) {
       {rows.map(({ name, value, tint, ink }, i) => (
         <g key={name}>
           {hasNames && <Label text={name} x={-edge} y={yOf(i)} anchor="start" size={14} color="var(--dim)" />}
-          <rect
-            x={x - chip / 2}
-            y={yOf(i) - line * 0.42}
-            width={chip}
-            height={line * 0.84}
-            rx={5}
-            style={{ fill: tint }}
-          />
+          <Plate x={x} y={yOf(i)} width={chip} height={line * 0.84} rx={5} fill={tint} />
           <Label text={value} className="mono" x={x} y={yOf(i)} size={size} weight={i === 0 ? 700 : 400} color={ink} />
         </g>
       ))}
-      {isTorn && <Miss x={x} y={yOf(1)} width={chip} height={line * 0.92} />}
-      {look === 'invalid' && !isStranded && <Miss x={x} y={yOf(0)} width={chip} height={line * 0.92} />}
+      {isTorn && <Plate {...miss} y={yOf(1)} />}
+      {look === 'invalid' && !isStranded && <Plate {...miss} y={yOf(0)} />}
     </>
   )
 }

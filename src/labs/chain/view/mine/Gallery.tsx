@@ -2,7 +2,7 @@ import { percent } from '../../../../kit/index.ts'
 import { Label } from '../../../../ui/index.ts'
 import { powerOf } from '../../view-model/running-share.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
-import { Coin, Cube } from '../marks.tsx'
+import { Coin, Cube, Link } from '../marks.tsx'
 import { forkHeight } from './branches.ts'
 import type { MineLayout } from './layout.ts'
 
@@ -16,14 +16,12 @@ export function Gallery({ view, layout }: { view: ChainView; layout: MineLayout 
   const parentY = fork > forkHeight(view) ? (lanes[lane]?.y ?? middle) : middle
   const left = xOf(fork) + step / 2
   const power = percent(powerOf(nodes.filter(({ id }) => ids.includes(id))))
+  const name = blocks.length === 0 ? [`Still on block ${height}`, `On #${height}`] : 'Side branch'
   const at = { x: sign.x, width: sign.width, anchor: 'start', size: 15 } as const
   return (
     <g data-gallery={height}>
       <rect className="chain-tunnel" x={left} y={y - sign.height / 2} width={end - left} height={sign.height} rx={14} />
-      <path
-        className="chain-link"
-        d={`M${xOf(fork)} ${parentY - blockHeight / 2}V${y}H${xOf(height) + step / 2 + 6}`}
-      />
+      <Link d={`M${xOf(fork)} ${parentY - blockHeight / 2}V${y}H${xOf(height) + step / 2 + 6}`} />
       {blocks.map((block) => (
         <g key={block.id} transform={`translate(${xOf(block.height)} ${y + 3})`}>
           <Cube width={step * block.span * 0.8} height={sign.height - 24} color="var(--grey)" />
@@ -34,12 +32,7 @@ export function Gallery({ view, layout }: { view: ChainView; layout: MineLayout 
           )}
         </g>
       ))}
-      <Label
-        {...at}
-        text={blocks.length === 0 ? [`Still on block ${height}`, `On #${height}`] : 'Side branch'}
-        y={y - 10}
-        weight={700}
-      />
+      <Label {...at} text={name} y={y - 10} weight={700} />
       <Label {...at} text={[`${power} of the power`, `${power} power`]} y={y + 10} />
     </g>
   )

@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import {
   Cloud,
   curved,
@@ -7,15 +6,16 @@ import {
   memoByValue,
   Outdoors,
   pathOf,
-  type Room,
   Scene,
   StagePart,
+  Stroke,
   Tree,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
-import { SHARED } from '../marks.tsx'
+import { Link, SHARED } from '../marks.tsx'
 import { Board } from '../surface/Board.tsx'
 import { hasBuyer, MerchantLink, MovingCoin, Street } from '../surface/Street.tsx'
 import { Blocks } from './Blocks.tsx'
@@ -42,10 +42,8 @@ export function Mine(all: LabProps<ChainView>) {
   const hasOdds = useShows('odds')
   const depths = depthsOf(view)
   const { topic } = view.config
-  const cast = JSON.stringify(
-    castOf(view, topic !== 'work' && (hasPayment || hasMerchant || (hasOdds && topic === 'attacks'))),
-  )
-  const layout = useCallback((room: Room) => layoutOf(JSON.parse(cast) as Cast, room), [cast])
+  const hasStreet = topic !== 'work' && (hasPayment || hasMerchant || (hasOdds && topic === 'attacks'))
+  const layout = useLayout(layoutOf, castOf(view, hasStreet))
   return (
     <Scene
       {...props}
@@ -97,11 +95,8 @@ function useShownView(whole: ChainView): ChainView {
 }
 
 function castOf(view: ChainView, hasStreet: boolean): Cast {
-  const {
-    trunk: [first],
-    strays,
-    isSplit,
-  } = view
+  const { trunk, strays, isSplit } = view
+  const [first] = trunk
   const fork = forkHeight(view)
   const tips = view.branches.map(({ height }) => height)
   return {
@@ -138,7 +133,7 @@ const Earth = memoByValue(function Earth({ width, height, ground }: Record<'widt
         </>
       )}
       <rect className="chain-earth" y={ground + 5} width={width} height={Math.max(0, height - ground - 5)} />
-      <path className="chain-pebbles" d={pebbles.join('')} />
+      <Stroke d={pebbles.join('')} color="var(--scene-shade)" width={6} />
     </g>
   )
 })
@@ -157,23 +152,16 @@ function Tunnels({ view, layout }: { view: ChainView; layout: MineLayout }) {
   })
   if (branches.length === 0) return <rect className="chain-tunnel" {...box(left - 6, lanes[0]?.end ?? 0, middle)} />
   const half = Math.min(layout.step / 2, 30)
+  const trunk = Math.min(bore, layout.blockHeight + 26)
+  const fork = (y: number) =>
+    curved({ x: junction - half / 3, y: middle }, { x: junction + layout.elbow + half / 2, y: y + drop })
   return (
     <>
-      <rect
-        className="chain-tunnel"
-        {...box(left - 6, junction + 14, middle, Math.min(bore, layout.blockHeight + 26))}
-      />
+      <rect className="chain-tunnel" {...box(left - 6, junction + 14, middle, trunk)} />
       {lanes.map(({ y, end }, i) => (
         <g key={i === 0 ? 'upper' : 'lower'}>
           <rect className="chain-tunnel" data-state={branches[i]?.state} {...box(junction - 2, end, y)} />
-          {branches[i]?.length !== 0 && (
-            <path
-              className="chain-link"
-              d={pathOf(
-                curved({ x: junction - half / 3, y: middle }, { x: junction + layout.elbow + half / 2, y: y + drop }),
-              )}
-            />
-          )}
+          {branches[i]?.length !== 0 && <Link d={pathOf(fork(y))} />}
         </g>
       ))}
     </>

@@ -1,5 +1,4 @@
-import type { Status } from '../../../../kit/index.ts'
-import { type Face, Label, Machine, memoByValue, Move, Server } from '../../../../ui/index.ts'
+import { type Face, Label, Machine, memoByValue, Move, Server, useScene } from '../../../../ui/index.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import { ATTACKER, Gear } from '../marks.tsx'
@@ -13,9 +12,10 @@ const NAMED = 28
 export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }) {
   const { nodes, config, branches, edited } = view
   const hasHashes = !layout.narrow && layout.bore >= 96 && nodes.length <= 6 && branches.length === 0
+  const tip = { size: layout.narrow ? 13 : 14, weight: 700 }
   // An honest miner keeps its colour on an attacker's branch.
   const isAttacked = branches[1]?.isAttackers === true
-  return nodes.map(({ id, status, share, strategy, branch, hash, isStray, height }, i) => {
+  return nodes.map(({ id, share, strategy, branch, hash, isStray, height }, i) => {
     const spot = layout.spots.get(id)
     if (spot === undefined || !('r' in spot)) return null
     const isMasked =
@@ -30,24 +30,16 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
     return (
       <Move key={id} x={spot.x} y={spot.y + spot.r - size / 2 - (isTrying ? 8 : 0)}>
         <Miner
-          {...{ id, status, size, isMasked }}
+          {...{ id, size, isMasked }}
           isIdle={share === 0}
           label={describe(view, id)}
           color={isMasked ? ATTACKER : share === 0 ? 'var(--grey)' : colorOf(view, isAttacked ? 0 : branch)}
           face={id === edited?.by && edited.broken > 0 ? 'worried' : share === 0 ? 'asleep' : 'calm'}
         />
         {isStray && !isInGallery && nodes.length <= 6 && (
-          <Label
-            text={[`on #${height}`, `#${height}`, '']}
-            y={-size / 2 - 11}
-            width={spot.r * 2.5}
-            size={layout.narrow ? 13 : 14}
-            weight={700}
-          />
+          <Label {...tip} text={[`on #${height}`, `#${height}`, '']} y={-size / 2 - 11} width={spot.r * 2.5} />
         )}
-        {isTrying && (
-          <Label text={(hash ?? '').slice(0, 4)} className="mono" y={size / 2 + 13} size={14} color="var(--dim)" />
-        )}
+        {isTrying && <Label text={hash.slice(0, 4)} className="mono" y={size / 2 + 13} size={14} color="var(--dim)" />}
       </Move>
     )
   })
@@ -56,28 +48,20 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
 interface MinerProps {
   id: string
   label: string
-  status: Status
   size: number
   color: string
   face: Face
-  isMasked: boolean
+  isMasked?: boolean
   isIdle?: boolean
 }
 
-export const Miner = memoByValue(function Miner({
-  id,
-  label,
-  status,
-  size,
-  color,
-  face,
-  isMasked,
-  isIdle = false,
-}: MinerProps) {
+export const Miner = memoByValue(function Miner(props: MinerProps) {
+  const { id, label, size, color, face, isMasked = false, isIdle = false } = props
+  const isUp = !useScene().stopped.has(id)
   return (
     <Server {...{ id, label }} spot={{ x: 0, y: 0, r: size * 0.45 }}>
       <Machine {...{ size, color, face }} text={size >= NAMED + 8 * (id.length - 2) ? id : ''} />
-      {status === 'up' && <Gear {...{ size, isMasked, isIdle }} />}
+      {isUp && <Gear {...{ size, isMasked, isIdle }} />}
     </Server>
   )
 })

@@ -78,7 +78,7 @@ export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: M
         : []
     const lines = [...facts, ...users]
     const pitch = layout.narrow ? 17 : 21
-    const at = { x: sign.x, width: sign.width, anchor: 'start' } as const
+    const at = { x: sign.x, width: sign.width, anchor: 'start', size: layout.narrow ? 14 : 15 } as const
     const y = sign.y + sign.height / 2 - (lines.length * pitch) / 2
     return (
       <g key={lane === 0 ? 'upper' : 'lower'} data-branch={branch && other && verdictOf(branch, other)}>
@@ -91,14 +91,7 @@ export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: M
           color={`color-mix(in srgb, ${colorOf(view, lane)} 80%, var(--ink))`}
         />
         {lines.map((text, i) => (
-          <Label
-            key={String(text)}
-            {...at}
-            text={text}
-            y={y + (i + 1) * pitch}
-            size={layout.narrow ? 14 : 15}
-            weight={i === 0 ? 640 : 400}
-          />
+          <Label key={String(text)} {...at} text={text} y={y + (i + 1) * pitch} weight={i === 0 ? 640 : 400} />
         ))}
       </g>
     )

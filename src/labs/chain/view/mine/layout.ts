@@ -132,9 +132,9 @@ function tunnelsOf(cast: Cast, { width, narrow }: Room, levels: Levels, columns:
   return { spots, lanes, gallery }
 }
 
-export function layoutOf(cast: Cast, room: Room): MineLayout {
+export function layoutOf(room: Room, cast: Cast): MineLayout {
   const { width, height, narrow } = room
-  const { isReal } = cast
+  const { isReal, seats } = cast
   const levels = levelsOf(cast, room)
   const columns = columnsOf(cast, room, levels)
   const { ground, bore, middle, seat, gap } = levels
@@ -144,6 +144,7 @@ export function layoutOf(cast: Cast, room: Room): MineLayout {
     { x: junction + elbow, y: middle },
     { x: width, y: middle },
   ] as const
+  const isLongRow = !isReal && gap === 0 && gallery === null && seats.length > 4 && seats.length <= MOST_IN_A_ROW
   const person = narrow || width < 760 ? 62 : ground - 26
   const stand = (x: number): Spot => ({ x, y: ground - person / 2, width: person / 2, height: person })
   if (cast.hasStreet && cast.hasBuyer) spots.set('c1', stand(narrow ? 46 : person * 0.3 + 46))
@@ -171,12 +172,7 @@ export function layoutOf(cast: Cast, room: Room): MineLayout {
     // A wall anywhere but between the tunnels would seem to cut the chain.
     ...(cast.isSplit && gallery === null ? { cutLines: [wall] } : { hasSideLetters: true }),
     labels: lanes.map(({ y, end }) => ({ x: end / 2, y, width: end, height: bore })),
-    ...(!isReal &&
-      gap === 0 &&
-      gallery === null &&
-      cast.seats.length > 4 &&
-      cast.seats.length <= MOST_IN_A_ROW &&
-      powerBelow(seat, bore, narrow)),
+    ...(isLongRow && powerBelow(seat, bore, narrow)),
     route: (a, b) => hop(spots.get(a), spots.get(b), seat * 0.7),
   }
 }

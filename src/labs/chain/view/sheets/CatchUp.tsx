@@ -3,22 +3,24 @@ import { percent } from '../../../../kit/index.ts'
 import { Label, type Room, useShows } from '../../../../ui/index.ts'
 import { overtakes } from '../../studies/odds.ts'
 import { ATTACKER, Cube, SHARED } from '../marks.tsx'
-import { Poster, type PosterProps } from './Poster.tsx'
+import { Sheet, type SheetProps } from './Sheet.tsx'
 
 const LEADS = [-3, -2, -1, 0, 1]
 const PUBLIC_BLOCKS = 4
 const STEPS_HEIGHT = 34
 
 /** The gambler's ruin: for each lead of the attacker, its chance of ever getting ahead. */
-export function CatchUp(props: PosterProps) {
+export function CatchUp(props: SheetProps) {
   const { id, share = 0 } = props.view.nodes.at(-1) ?? {}
   const hasLevel = useShows('level')
   const hasBehind = useShows('behind')
   const gain = overtakes(share, 0).ahead
   const up = percent(share)
   const down = percent(1 - share)
+  const loses = [`← the others find the next block: ${down}`, `← their block: ${down}`]
+  const gains = [`${id} finds the next block: ${up} →`, `${id}’s block: ${up} →`]
   return (
-    <Poster of={props} title={`${id}’s chance of ever getting ahead`}>
+    <Sheet of={props} title={`${id}’s chance of ever getting ahead`}>
       {({ width, height, narrow }) => {
         const step = width / LEADS.length
         const words = { y: height - 12, width: width / 2 - 8, size: narrow ? 14 : 20, weight: 700 }
@@ -33,22 +35,12 @@ export function CatchUp(props: PosterProps) {
                 />
               </g>
             ))}
-            <Label
-              {...words}
-              text={[`← the others find the next block: ${down}`, `← their block: ${down}`]}
-              x={width / 4}
-              color={SHARED}
-            />
-            <Label
-              {...words}
-              text={[`${id} finds the next block: ${up} →`, `${id}’s block: ${up} →`]}
-              x={width * 0.75}
-              color={ATTACKER}
-            />
+            <Label {...words} text={loses} x={width / 4} color={SHARED} />
+            <Label {...words} text={gains} x={width * 0.75} color={ATTACKER} />
           </>
         )
       }}
-    </Poster>
+    </Sheet>
   )
 }
 
@@ -60,26 +52,16 @@ function Position({ lead, gain, room, isKnown }: { lead: number; gain: number; r
   const floor = height - 2 * pitch - 46
   const bar = isKnown ? chance * (floor - 34) : 0
   const factors = range(1 - lead).map(() => gain.toFixed(2))
+  const product = [factors.join(' × '), `${factors[0]}${'²³⁴'.charAt(-lead - 1)}`]
+  const odds = isKnown ? percent(chance, 0) : '?'
+  const name = lead < 0 ? `${-lead} behind` : lead === 0 ? 'level' : 'ahead'
   return (
     <>
       <rect className="chain-tunnel" x={-width / 2} {...{ width, height }} rx={12} />
       <rect x={-width * 0.3} y={floor - bar} width={width * 0.6} height={bar} rx={3} fill={ATTACKER} />
       <path d={`M${-width * 0.42} ${floor}h${width * 0.84}`} stroke="var(--line-strong)" strokeWidth={2} />
-      <Label
-        text={isKnown ? percent(chance, 0) : '?'}
-        y={floor - bar - 17}
-        size={narrow ? 16 : 25}
-        weight={700}
-        color={ATTACKER}
-      />
-      {isKnown && lead < 0 && (
-        <Label
-          text={[factors.join(' × '), `${factors[0]}${'²³⁴'.charAt(-lead - 1)}`]}
-          y={floor - bar - 46}
-          width={width - 8}
-          size={16}
-        />
-      )}
+      <Label text={odds} y={floor - bar - 17} size={narrow ? 16 : 25} weight={700} color={ATTACKER} />
+      {isKnown && lead < 0 && <Label text={product} y={floor - bar - 46} width={width - 8} size={16} />}
       {[PUBLIC_BLOCKS, PUBLIC_BLOCKS + lead].flatMap((length, lane) =>
         range(length).map((n) => (
           <g key={`${lane} ${n}`} transform={`translate(${(n - 2) * pitch} ${floor + 12 + (lane + 0.5) * pitch})`}>
@@ -87,12 +69,7 @@ function Position({ lead, gain, room, isKnown }: { lead: number; gain: number; r
           </g>
         )),
       )}
-      <Label
-        text={lead < 0 ? `${-lead} behind` : lead === 0 ? 'level' : 'ahead'}
-        y={height - 17}
-        size={narrow ? 13 : 19}
-        weight={640}
-      />
+      <Label text={name} y={height - 17} size={narrow ? 13 : 19} weight={640} />
     </>
   )
 }

@@ -2,10 +2,10 @@ import { SECOND } from '../../../../kit/index.ts'
 import { type Box, column, inset, Label, useShows } from '../../../../ui/index.ts'
 import { SHARED } from '../marks.tsx'
 import { type Period, periodsOf } from './periods.ts'
-import { Poster, type PosterProps } from './Poster.tsx'
+import { Sheet, type SheetProps } from './Sheet.tsx'
 
 /** Two periods of the difficulty, each with the hashes that were valid and the time that its blocks took. */
-export function Difficulty(props: PosterProps) {
+export function Difficulty(props: SheetProps) {
   const { window, spacing } = props.view.config
   const hasNext = useShows('target')
   const planned = (window * spacing) / SECOND
@@ -16,7 +16,7 @@ export function Difficulty(props: PosterProps) {
     ? 'New target = old target × time taken ÷ time planned'
     : 'A hash is valid if it is below the target'
   return (
-    <Poster of={props} title={title}>
+    <Sheet of={props} title={title}>
       {({ width, height, narrow }) =>
         column({ x: 0, y: 0, width, height }, 2).map((cell, i) => {
           const period = periods[i]
@@ -41,7 +41,7 @@ export function Difficulty(props: PosterProps) {
           )
         })
       }
-    </Poster>
+    </Sheet>
   )
 }
 
@@ -57,21 +57,19 @@ function rowsOf({ x, y, width, height }: Box) {
   }
 }
 
+const HIGHER = ['hashes go far higher →', 'far higher →']
+
 /** The lowest hashes on a number line. `valid` is the share of the line below the target. */
 function Hashes({ box, name, valid }: { box: Box; name: string; valid: number | undefined }) {
   const { bar, heading, note, mark } = rowsOf(box)
   const edge = bar.width * (valid ?? 0)
   const inside = { y: bar.y + bar.height / 2, size: note.size, weight: 640 }
+  const fading = `M${bar.x + bar.width - 40} ${inside.y}h40`
   return (
     <>
       <Label {...heading} text={name} />
       <rect {...bar} width={bar.width - 44} fill="var(--grey-soft)" />
-      <path
-        d={`M${bar.x + bar.width - 40} ${inside.y}h40`}
-        stroke="var(--grey-soft)"
-        strokeWidth={bar.height}
-        strokeDasharray="12 5 7 6 3 9"
-      />
+      <path d={fading} stroke="var(--grey-soft)" strokeWidth={bar.height} strokeDasharray="12 5 7 6 3 9" />
       {valid !== undefined && (
         <>
           <rect {...bar} width={edge} fill={SHARED} />
@@ -82,13 +80,7 @@ function Hashes({ box, name, valid }: { box: Box; name: string; valid: number | 
         </>
       )}
       <Label {...note} text="0" x={bar.x} anchor="start" />
-      <Label
-        {...note}
-        text={['hashes go far higher →', 'far higher →']}
-        width={bar.width * 0.58}
-        x={bar.x + bar.width}
-        anchor="end"
-      />
+      <Label {...note} text={HIGHER} width={bar.width * 0.58} x={bar.x + bar.width} anchor="end" />
     </>
   )
 }
@@ -99,25 +91,15 @@ function Time(props: { box: Box; period: Period | undefined } & Record<'window' 
   const scale = bar.width / longest
   const side = bar.height / 3
   const { seconds, times = [] } = period ?? {}
+  const title = seconds === undefined ? `The next ${window} blocks` : `${window} blocks took ${Math.round(seconds)} s`
+  const block = { width: side, height: side, rx: 2, fill: SHARED, stroke: 'var(--panel)' }
   return (
     <>
-      <Label
-        {...heading}
-        text={seconds === undefined ? `The next ${window} blocks` : `${window} blocks took ${Math.round(seconds)} s`}
-      />
+      <Label {...heading} text={title} />
       <rect {...bar} width={planned * scale} fill="none" stroke="var(--field)" strokeDasharray="5 4" />
       <rect {...bar} width={(seconds ?? 0) * scale} fill="var(--green-soft)" />
       {[...times.entries()].map(([n, time]) => (
-        <rect
-          key={n}
-          x={bar.x + time * scale - side / 2}
-          y={bar.y + ((n % 3) * bar.height) / 3}
-          width={side}
-          height={side}
-          rx={2}
-          fill={SHARED}
-          stroke="var(--panel)"
-        />
+        <rect key={n} {...block} x={bar.x + time * scale - side / 2} y={bar.y + (n % 3) * side} />
       ))}
       {mark(planned * scale)}
       <Label {...note} text="0 s" x={bar.x} anchor="start" />

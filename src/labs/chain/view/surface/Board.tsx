@@ -48,38 +48,24 @@ function Tries({ view, box, narrow }: { view: ChainView; box: Box; narrow: boole
     tries === null ? `${by}’s try ${count(last?.count ?? 0)}` : `${by} redoes the work: try ${count(tries)}`
   const left = box.x + 16
   const right = box.x + box.width - 16
-  const y = narrow ? middle + 12 : middle
+  const [ruleY, y, size] = narrow ? [middle - 12, middle + 12, 14] : [middle, middle, 16]
+  const place = narrow ? ({ x: left, anchor: 'start' } as const) : ({ x: right - 96, anchor: 'end' } as const)
+  const look = tries === null ? { color: 'var(--dim)' } : { color: ATTACKER, weight: 700 }
+  const [sign, color] = last?.wins ? ['✓', 'var(--ok)'] : ['✕', 'var(--dim)']
   return (
     <>
       <Card {...box} rx={14} />
-      <Label
-        text={rule}
-        x={left}
-        y={narrow ? middle - 12 : middle}
-        anchor="start"
-        size={narrow ? 14 : 16}
-        weight={640}
-      />
+      <Label text={rule} x={left} y={ruleY} anchor="start" size={size} weight={640} />
       {last !== undefined && (
         <g data-tries={tries ?? undefined}>
+          <Label text={counted} {...place} {...look} y={y} size={size} className="tabular" />
           <Label
-            text={counted}
-            x={narrow ? left : right - 96}
-            y={y}
-            anchor={narrow ? 'start' : 'end'}
-            size={narrow ? 14 : 16}
-            weight={tries === null ? 400 : 700}
-            color={tries === null ? 'var(--dim)' : ATTACKER}
-            className="chain-digits"
-          />
-          <Label
-            text={`${last.hash.slice(0, 6)} ${last.wins ? '✓' : '✕'}`}
+            text={`${last.hash.slice(0, 6)} ${sign}`}
             className="mono"
             x={right}
-            y={y}
+            {...{ y, color }}
             anchor="end"
             size={16}
-            color={last.wins ? 'var(--ok)' : 'var(--dim)'}
           />
         </g>
       )}
@@ -140,21 +126,11 @@ function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: Ch
 function Shares({ box, attacker, counted }: { box: Box; attacker: NodeView; counted: number }) {
   const earned = attacker.earned / Math.max(1, counted)
   const full = box.width - 24
+  const has = percent(attacker.share)
+  const got = `${attacker.earned} of ${counted}`
   const rows = [
-    {
-      share: attacker.share,
-      text: [
-        `${attacker.id} has ${percent(attacker.share)} of the hash power`,
-        `${percent(attacker.share)} of the power`,
-      ],
-    },
-    {
-      share: earned,
-      text: [
-        `and ${percent(earned)} of the blocks: ${attacker.earned} of ${counted}`,
-        `${percent(earned)}: ${attacker.earned} of ${counted} blocks`,
-      ],
-    },
+    { share: attacker.share, text: [`${attacker.id} has ${has} of the hash power`, `${has} of the power`] },
+    { share: earned, text: [`and ${percent(earned)} of the blocks: ${got}`, `${percent(earned)}: ${got} blocks`] },
   ]
   return rows.map(({ share, text }, i) => {
     const x = box.x + 12

@@ -9,6 +9,7 @@ import {
   SpeechBubble,
   StagePart,
   StatusBadge,
+  Stroke,
   useScene,
   useSpeeches,
 } from '../../../../ui/index.ts'
@@ -33,12 +34,10 @@ export function Street({ view, layout }: Props) {
   const { ground, person, width, narrow } = layout
   const shop = { x: width - (narrow ? 38 : person * 0.62 + 24), y: ground }
   const buyer = layout.spots.get(payment?.isShipped === true ? payment.from : '')
-  const goods = buyer
-    ? {
-        x: Math.min(width - 20, buyer.x + ('r' in buyer ? buyer.r + 7 : narrow ? 22 : 30)),
-        y: buyer.y + (payment?.from === 'c1' ? person * 0.24 : 20),
-      }
-    : null
+  const goods = buyer && {
+    x: Math.min(width - 20, buyer.x + ('r' in buyer ? buyer.r + 7 : narrow ? 22 : 30)),
+    y: buyer.y + (payment?.from === 'c1' ? person * 0.24 : 20),
+  }
   // The ledger speaks only of a loss. The other words follow the payment's confirmations, which go on after the answer.
   const { speechOf } = useSpeeches({
     answer: ({ verdict }) => (verdict === 'lost' && payment?.loss === 'lost' ? {} : null),
@@ -50,9 +49,7 @@ export function Street({ view, layout }: Props) {
         {hasBuyer(view) && <Wallet {...{ view, layout }} id="c1" speech={speechOf({ id: 'c1' }) ?? buyerWords(view)} />}
       </StagePart>
       <StagePart name="merchant">
-        <g transform={`translate(${shop.x} ${shop.y})`}>
-          <Shop size={person / (narrow ? 96 : 88)} />
-        </g>
+        <Shop {...shop} size={person / (narrow ? 96 : 88)} />
         <Wallet {...{ view, layout }} id={MERCHANT} speech={merchantWords(view)} />
         <Move {...(goods ?? { x: shop.x, y: ground - person * 0.44 })}>
           <g transform={`scale(${narrow ? 0.62 : Math.min(1, person / 110)})`}>
@@ -69,7 +66,7 @@ export function MerchantLink({ layout: { spots, ground } }: Pick<Props, 'layout'
   const ben = spots.get(MERCHANT)
   const node = spots.get('n2')
   if (!ben || !node) return null
-  return <path className="chain-wire" d={`M${ben.x} ${ground}v6H${node.x}V${node.y}`} />
+  return <Stroke d={`M${ben.x} ${ground}v6H${node.x}V${node.y}`} color="var(--orange)" />
 }
 
 const LOOKS = {
@@ -117,7 +114,7 @@ function Wallet({ view, layout, id, speech }: Props & { id: string; speech: Spee
   const { stopped } = useScene()
   const spot = layout.spots.get(id)
   if (spot === undefined) return null
-  const way = id === MERCHANT ? -1 : 1
+  const [way, inwards] = id === MERCHANT ? ([-1, 'left'] as const) : ([1, 'right'] as const)
   const size = narrow ? 13 : ground > 125 && width > 900 ? 16 : 14
   const to: Point = narrow
     ? { x: spot.x, y: ground - person }
@@ -125,13 +122,7 @@ function Wallet({ view, layout, id, speech }: Props & { id: string; speech: Spee
   return (
     <>
       <Server id={id} label={describe(view, id)}>
-        <Person
-          who={id}
-          y={person / 2}
-          size={person}
-          mood={speech?.mood ?? 'calm'}
-          facing={way > 0 ? 'right' : 'left'}
-        />
+        <Person who={id} y={person / 2} size={person} mood={speech?.mood ?? 'calm'} facing={inwards} />
         <StatusBadge x={person * 0.25} y={-person * 0.4} />
       </Server>
       <Label
@@ -145,7 +136,7 @@ function Wallet({ view, layout, id, speech }: Props & { id: string; speech: Spee
       {speech !== null && !stopped.has(id) && (
         <SpeechBubble
           {...{ speech, to, size }}
-          side={narrow ? 'above' : way > 0 ? 'right' : 'left'}
+          side={narrow ? 'above' : inwards}
           tail={narrow ? 6 : 12}
           within={{ x: 2, y: 3, width: width - 4, height: ground - (narrow ? 0 : width < 760 ? 44 : 26) }}
         />
@@ -181,20 +172,15 @@ function Mempool({ view, layout: { mempool, narrow } }: Props) {
   const others = (nodes[1]?.mempool ?? 0) - Number(isWaiting)
   if (!hasBuyer(view) && !isWaiting && others <= 0) return null
   const half = narrow ? 38 : 50
+  const text = isWaiting && !payment.isAtMerchant ? [`at ${listOf(payment.holders)}`, 'not at n2'] : 'mempool'
   return (
     <g transform={`translate(${mempool.x} ${mempool.y})`} data-mempool={isWaiting ? payment.id : 'empty'}>
       {Array.from({ length: Math.min(5, others) }, (_, i) => (
         <Coin key={i} x={(i - 2) * half * 0.36} y={-19} r={8} amount={0} />
       ))}
-      <path className="chain-cart" d={`M${-half} -17H${half}l-6 28H${6 - half}z`} />
-      <path className="chain-wheels" d={`M${20 - half} 14h0M${half - 20} 14h0`} />
-      <Label
-        text={isWaiting && !payment.isAtMerchant ? [`at ${listOf(payment.holders)}`, 'not at n2'] : 'mempool'}
-        width={2 * half - 6}
-        y={-4}
-        size={narrow ? 13 : 15}
-        weight={640}
-      />
+      <path d={`M${-half} -17H${half}l-6 28H${6 - half}z`} fill="var(--panel)" stroke="var(--dim)" strokeWidth={2} />
+      <Stroke d={`M${20 - half} 14h0M${half - 20} 14h0`} width={12} />
+      <Label text={text} width={2 * half - 6} y={-4} size={narrow ? 13 : 15} weight={640} />
     </g>
   )
 }
