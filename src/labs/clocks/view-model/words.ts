@@ -59,6 +59,3 @@ export const troubleOf = ({ id, status }: Pick<FriendView, 'id' | 'status'>, wor
 
 /** Where there are only two friends, colours stand for them and not for plans. Alice is blue and Ben green. */
 export const hueOf = (friend: string): number => (friend === 'alice' ? 1 : 3)
-
-/** The stages draw their messages themselves. */
-export const hidden = () => null

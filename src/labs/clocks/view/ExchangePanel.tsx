@@ -1,5 +1,5 @@
 import { capitalize, formatDuration } from '../../../kit/index.ts'
-import { Facts, type LabProps, PanelDrawing, TimeLanes } from '../../../ui/index.ts'
+import { Facts, type LabProps, PanelDrawing, Section, TimeLanes } from '../../../ui/index.ts'
 import { useState } from 'react'
 import { aheadText } from '../narration/labels.ts'
 import type { Sample } from '../protocol/ntp/time-keeping.ts'
@@ -14,8 +14,7 @@ export function ExchangePanel(props: LabProps<ClocksView>) {
   return (
     <>
       <FriendChoice {...props} />
-      <section className="section">
-        <h3 className="section-title">Asking a time server</h3>
+      <Section title="Asking a time server">
         {exchange === undefined ? (
           <p className="dim">{capitalize(friend.id)} has no reply from a time server yet.</p>
         ) : (
@@ -36,7 +35,7 @@ export function ExchangePanel(props: LabProps<ClocksView>) {
             <Exchange friend={capitalize(friend.id)} server={exchange.server} sample={exchange.sample} />
           </>
         )}
-      </section>
+      </Section>
     </>
   )
 }

@@ -1,5 +1,6 @@
-import { capitalize, plural } from '../../../kit/index.ts'
-import { DataTable, type LabProps } from '../../../ui/index.ts'
+import { groups } from 'd3'
+import { capitalize, must, plural } from '../../../kit/index.ts'
+import { DataTable, type LabProps, Section } from '../../../ui/index.ts'
 import { vectorText } from '../narration/labels.ts'
 import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import { compareStamps, type Version, versionId, versionsOf } from '../protocol/conflicts.ts'
@@ -13,18 +14,14 @@ export function NotePanel({ view, world }: LabProps<ClocksView>) {
   const key = keyOf(view)
   const config = world.config as ClocksConfig
   const lastWrite = isLastWrite(config)
-  const versions = new Map<string, { version: Version; by: string[] }>()
-  for (const { id, notes } of view.friends) {
-    for (const version of versionsOf(notes, key)) {
-      const known = versions.get(versionId(version))
-      if (known === undefined) versions.set(versionId(version), { version, by: [id] })
-      else known.by.push(id)
-    }
-  }
-  const rows = [...versions.values()].toSorted((a, b) => compareStamps(a.version, b.version, config.stamp))
+  const ids = view.friends.map(({ id }) => id)
+  const clock = lastWrite ? config.stamp : 'wall'
+  const held = view.friends.flatMap(({ id, notes }) => versionsOf(notes, key).map((version) => ({ id, version })))
+  const rows = groups(held, ({ version }) => versionId(version))
+    .map(([, copies]) => ({ version: must(copies[0], 'a holder').version, by: copies.map(({ id }) => id) }))
+    .toSorted((a, b) => compareStamps(a.version, b.version, config.stamp))
   return (
-    <section className="section">
-      <h3 className="section-title">{key}</h3>
+    <Section title={key}>
       {rows.length === 0 && <p className="dim">Nobody has decided anything yet.</p>}
       {rows.length > 0 && (
         <div className="clocks-scroll" ref={scrollsByKeyboard}>
@@ -32,24 +29,15 @@ export function NotePanel({ view, world }: LabProps<ClocksView>) {
             dense
             label={`Versions of ${key}`}
             rows={rows}
-            rowKey={({ version }) => versionId(version)}
             columns={[
               { title: 'Plan', cell: ({ version }) => version.value },
               { title: 'by', cell: ({ version }) => capitalize(version.writer) },
               { title: 'held by', cell: ({ by }) => by.map(capitalize).join(', ') },
               { title: 'history', cell: ({ version }) => historyOf(version) },
+              { title: 'version vector', cell: ({ version }) => vectorText(version.vector, ids) },
               {
-                title: 'version vector',
-                cell: ({ version }) =>
-                  vectorText(
-                    version.vector,
-                    view.friends.map(({ id }) => id),
-                  ),
-              },
-              {
-                title: lastWrite ? `${config.stamp} stamp` : 'wall, ms',
-                cell: ({ version }) =>
-                  readingOf(lastWrite ? config.stamp : 'wall', { ...version.stamps, vector: {} }, []),
+                title: lastWrite ? `${clock} stamp` : 'wall, ms',
+                cell: ({ version }) => readingOf(clock, { ...version.stamps, vector: {} }, []),
               },
             ]}
           />
@@ -60,7 +48,7 @@ export function NotePanel({ view, world }: LabProps<ClocksView>) {
           ? 'The last write wins: a friend keeps the plan with the higher timestamp and drops the other.'
           : 'A plan’s history counts the plans that led to it, and itself. A plan replaces another if its history includes the other’s.'}
       </p>
-    </section>
+    </Section>
   )
 }
 

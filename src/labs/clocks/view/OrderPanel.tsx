@@ -1,5 +1,5 @@
 import { capitalize } from '../../../kit/index.ts'
-import type { LabProps } from '../../../ui/index.ts'
+import { type LabProps, Plate, Section, Stroke } from '../../../ui/index.ts'
 import { valuesText } from '../narration/labels.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
 import { eventsOf, idOf, orderBy, readingOf, relationsTo } from '../view-model/order.ts'
@@ -11,6 +11,11 @@ const COLUMNS = ['wall', 'lamport', 'hybrid'] as const
 const MOST = 14
 const ROW = 34
 const COLUMN = 96
+const CARD = { x: 0, y: 0, width: COLUMN - 12, height: ROW - 6 }
+const PLAIN = { stroke: 'var(--line-strong)', strokeWidth: 1 }
+const PICKED = { stroke: 'var(--accent)' }
+const STRAIGHT = { color: 'var(--line-strong)', width: 1.5 }
+const CROSSING = { color: 'var(--term-2)', width: 2.5 }
 
 /** All decisions in the order of each clock. Lines cross where two clocks disagree. */
 export function OrderPanel({ view }: LabProps<ClocksView>) {
@@ -20,45 +25,32 @@ export function OrderPanel({ view }: LabProps<ClocksView>) {
   const decisions = events.filter(({ kind }) => kind === 'decided').slice(-MOST)
   if (decisions.length === 0) return <p className="section dim">Nobody has decided anything yet.</p>
   const columns = [decisions, ...COLUMNS.map((clock) => sorted(decisions, clock))]
-  const width = COLUMN * columns.length
+  const size = { width: COLUMN * columns.length, height: ROW * decisions.length + 26 }
+  const stampIn = (column: number, event: EventView) =>
+    column === 0 ? `${Math.round(event.trueAt / 1000)} ms` : readingOf(COLUMNS[column - 1] as ClockName, event, friends)
   return (
-    <section className="section">
-      <h3 className="section-title">Decisions in the order of each clock</h3>
+    <Section title="Decisions in the order of each clock">
       <div className="clocks-scroll" ref={scrollsByKeyboard}>
-        <svg
-          className="clocks-order"
-          width={width}
-          height={ROW * decisions.length + 26}
-          role="group"
-          aria-label="Decisions by clock"
-        >
+        <svg className="clocks-order" {...size} role="group" aria-label="Decisions by clock">
           {['True time', ...COLUMNS.map((clock) => CLOCK_NAMES[clock])].map((title, i) => (
-            <text key={title} x={i * COLUMN + 4} y={13} className="clocks-order-title">
+            <text key={title} x={i * COLUMN + 4} y={13} fill="var(--dim)">
               {title}
             </text>
           ))}
           {decisions.map((event) => {
             const rows = columns.map((column) => column.indexOf(event))
             const crosses = rows.some((row) => row !== rows[0])
-            return <path key={idOf(event)} d={threadOf(rows)} data-crosses={crosses || undefined} />
+            return <Stroke key={idOf(event)} d={threadOf(rows)} {...(crosses ? CROSSING : STRAIGHT)} />
           })}
           {columns.flatMap((column, i) =>
             column.map((event, row) => (
               <g key={`${i} ${idOf(event)}`} transform={`translate(${i * COLUMN} ${26 + row * ROW})`}>
-                <rect
-                  width={COLUMN - 12}
-                  height={ROW - 6}
-                  rx={5}
-                  data-picked={picked.includes(idOf(event)) || undefined}
-                />
+                <Plate box={CARD} rx={5} {...(picked.includes(idOf(event)) ? PICKED : PLAIN)} />
                 <text x={6} y={12}>
                   {event.values.join()}
                 </text>
-                <text x={6} y={23} className="clocks-order-small">
-                  {capitalize(event.friend)}{' '}
-                  {i === 0
-                    ? `${Math.round(event.trueAt / 1000)} ms`
-                    : readingOf(COLUMNS[i - 1] as ClockName, event, friends)}
+                <text x={6} y={23} fill="var(--dim)" fontSize={10}>
+                  {capitalize(event.friend)} {stampIn(i, event)}
                 </text>
               </g>
             )),
@@ -66,7 +58,7 @@ export function OrderPanel({ view }: LabProps<ClocksView>) {
         </svg>
       </div>
       <Pairs decisions={decisions} events={events} />
-    </section>
+    </Section>
   )
 }
 
@@ -96,7 +88,7 @@ function Pairs({ decisions, events }: { decisions: readonly EventView[]; events:
     <>
       <h3 className="section-title clocks-later-title">Concurrent, by vector clocks</h3>
       {pairs.length === 0 && <p className="dim">Each decision knew of the one before.</p>}
-      <ul className="clocks-pairs">
+      <ul className="plain-list">
         {pairs.slice(-MOST).map(([a, b]) => (
           <li key={`${idOf(a)} ${idOf(b)}`}>
             <button type="button" className="link-button" onClick={() => selectEvents([a, b].map(idOf))}>

@@ -1,5 +1,5 @@
 import { capitalize, formatDuration, type Micros } from '../../../kit/index.ts'
-import { Facts, type LabProps, PanelDrawing } from '../../../ui/index.ts'
+import { Facts, type LabProps, PanelDrawing, Section } from '../../../ui/index.ts'
 import { aheadText, roughly } from '../narration/labels.ts'
 import type { Estimate } from '../protocol/ntp/time-keeping.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
@@ -10,20 +10,20 @@ import { Intervals } from './ntp/Intervals.tsx'
 export function SourcesPanel(props: LabProps<ClocksView>) {
   const friend = chosenFriend(props)
   const { estimate, id, ahead, error } = friend
+  const height = ROW * (estimate?.sources.length ?? 0) + 22
   return (
     <>
       <FriendChoice {...props} />
-      <section className="section">
-        <h3 className="section-title">What the time servers say</h3>
+      <Section title="What the time servers say">
         {estimate === null ? (
           <p className="dim">{capitalize(id)} has no reply from a time server yet.</p>
         ) : (
-          <PanelDrawing height={ROW * estimate.sources.length + 30}>
+          <PanelDrawing height={height + 8}>
             {(width) => (
               <Intervals
                 estimate={estimate}
                 name={capitalize(id)}
-                box={{ x: 0, y: 0, width, height: ROW * estimate.sources.length + 22 }}
+                box={{ x: 0, y: 0, width, height }}
                 format={signed}
               />
             )}
@@ -36,7 +36,7 @@ export function SourcesPanel(props: LabProps<ClocksView>) {
             ['Uncertainty', error === null ? 'none while it is down' : `±${formatDuration(roughly(error))}`],
           ]}
         />
-      </section>
+      </Section>
     </>
   )
 }

@@ -19,11 +19,10 @@ export const view: LabView<ClocksView> = {
   Stage: ClocksStage,
   StartPicture: onDemand(async () => (await import('./given/DiagramEditor.tsx')).DiagramEditor),
   caption,
-  spell: (text, { friends }) =>
-    withNames(
-      text,
-      friends.map(({ id }) => id),
-    ),
+  spell(text, { friends }) {
+    const ids = friends.map(({ id }) => id)
+    return withNames(text, ids)
+  },
   subscribe: useInputs.subscribe,
   page: { noun: { one: 'friend', many: 'friends' }, offersOnlyDrawn: true },
   panels: [

@@ -1,6 +1,7 @@
-import { Pill, type Sign, StatusBadge } from '../../../ui/index.ts'
+import { Pill, type Sign, StatusBadge, Stroke } from '../../../ui/index.ts'
 import { Watch } from './figures/Watch.tsx'
 import { planColor } from '../view-model/words.ts'
+import { LINK } from './pair/look.ts'
 
 const TUESDAY = planColor('Tuesday')
 const THURSDAY = planColor('Thursday')
@@ -38,7 +39,7 @@ export const legend: readonly Sign[] = [
     says: 'With two friends, each step is a stone with its timestamp, in the colour of the friend who counts.',
   },
   {
-    sign: <path d="M-22 0h44m-10-8l10 8l-10 8" className="clocks-link" strokeWidth={4} />,
+    sign: <Stroke d="M-22 0h44m-10-8l10 8l-10 8" color={LINK} width={4} />,
     says: 'With two friends: one step led to the next. It is faint unless it leads to a compared step.',
   },
   { sign: <StatusBadge status="down" x={0} y={0} />, says: 'Last write wins has dropped this decision.' },

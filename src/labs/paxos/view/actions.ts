@@ -32,24 +32,13 @@ function requestsAt(view: PaxosView, id: ProcessId, config: PaxosConfig): readon
 function actionsOf(view: PaxosView, id: ProcessId): readonly Action[] {
   const server = view.servers.find((one) => one.id === id)
   if (server === undefined || view.mode === 'keys') return []
-  const isDown = server.status === 'up' ? null : `${id} is ${server.status}`
+  const disabled = server.status === 'up' ? null : `${id} is ${server.status}`
   const leads = server.role === 'leader' ? `${id} leads already` : null
+  const begin = (value?: string) =>
+    ({ type: 'act', process: id, action: { type: 'begin', ...(value && { value }) } }) as const
+  const colours = view.mode === 'value' ? ['blue', 'orange', 'green', 'purple'] : []
   return [
-    {
-      id: 'begin',
-      label: 'Begin a ballot',
-      disabled: isDown ?? leads,
-      command: { type: 'act', process: id, action: { type: 'begin' } },
-    },
-    ...(view.mode === 'value' ? ['blue', 'orange', 'green', 'purple'] : []).map(
-      (value): Action => ({
-        id: `propose-${value}`,
-        label: `Propose ${value}`,
-        disabled: isDown,
-        command: { type: 'act', process: id, action: beginWith(value) },
-      }),
-    ),
+    { id: 'begin', label: 'Begin a ballot', disabled: disabled ?? leads, command: begin() },
+    ...colours.map((value) => ({ id: `propose-${value}`, label: `Propose ${value}`, disabled, command: begin(value) })),
   ]
 }
-
-const beginWith = (value: string) => ({ type: 'begin', value })

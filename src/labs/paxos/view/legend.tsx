@@ -9,7 +9,7 @@ const token = (Token: typeof Vase, text: string, isOutline = false) => (
 
 export const legend: readonly Sign[] = [
   {
-    sign: <Machine size={44} color="var(--blue)" text="n1" face="calm" status="up" />,
+    sign: <Machine size={44} color="var(--blue)" text="n1" status="up" />,
     says: 'A server. As a proposer it has a flag with its value, and as the leader of a log it wears a crown.',
   },
   { sign: token(Scroll, ''), says: 'A promise: the server will vote in no older ballot.' },

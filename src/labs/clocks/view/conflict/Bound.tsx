@@ -1,6 +1,6 @@
 import type { ScaleLinear } from 'd3'
 import { capitalize, type Micros } from '../../../../kit/index.ts'
-import { clamp, Label, textWidth } from '../../../../ui/index.ts'
+import { clamp, Plate, textWidth } from '../../../../ui/index.ts'
 import type { ClocksView, Dial } from '../../view-model/view-types.ts'
 import { spanText } from '../../view-model/times.ts'
 import type { Look } from './look.ts'
@@ -44,8 +44,16 @@ export function Bound({ reading: { friend, wall, error }, x, y, dial, size, look
       <rect x={left} y={y} width={right - left} height={deck} fill="#f5b921" fillOpacity={0.42} />
       <path d={`M${left} ${y + 9}V${y}H${right}v9`} fill="none" stroke="#d99a00" strokeWidth={5} />
       <path d={`M${clamp(x(wall), left, right) - 9} ${top + 1}h18l-9 -11z`} fill="#f5b921" />
-      <rect x={middle - width / 2} y={top} width={width} height={size * 1.7} rx={6} fill="#f5b921" />
-      <Label text={name} size={size} x={middle} y={top + size * 0.85} weight={700} color="#2b2100" />
+      <Plate
+        text={name}
+        x={middle}
+        y={top + size * 0.8}
+        rx={6}
+        fill="#f5b921"
+        size={size}
+        weight={700}
+        color="#2b2100"
+      />
     </g>
   )
 }
@@ -63,12 +71,11 @@ export function Now({ at, x, y, size, fliesRight }: NowProps) {
   const width = textWidth('true time', size, 700) + size
   const height = size * 1.5
   const top = y - 12 - height
-  const left = clamp(x(at) - (fliesRight ? 0 : width), 0, last - width)
+  const box = { x: clamp(x(at) - (fliesRight ? 0 : width), 0, last - width), y: top, width, height }
   return (
     <g data-stage-part="now">
       <path d={`M${x(at)} ${y}V${top}`} stroke="var(--ink)" strokeWidth={4} />
-      <rect x={left} y={top} {...{ width, height }} rx={4} fill="var(--ink)" />
-      <Label text="true time" x={left + width / 2} y={top + height / 2} size={size} weight={700} color="var(--panel)" />
+      <Plate text="true time" box={box} rx={4} fill="var(--ink)" size={size} weight={700} color="var(--panel)" />
     </g>
   )
 }

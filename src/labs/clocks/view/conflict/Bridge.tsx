@@ -1,4 +1,5 @@
-import { hueColor } from '../../../../ui/index.ts'
+import { range } from 'd3'
+import { hueColor, Stroke } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { Letter } from '../figures/Letter.tsx'
 import { hueOf } from '../../view-model/words.ts'
@@ -25,22 +26,16 @@ export function Bridge({ y, width, height, look, title, ticks }: BridgeProps) {
   const span = (width - 2 * END) / ARCHES
   const pier = 13
   const r = span / 2 - pier
-  const arches = Array.from(
-    { length: ARCHES },
-    (_, i) => `M${END + i * span + pier} ${height}V150a${r} 54 0 0 1 ${2 * r} 0V${height}`,
-  )
+  const arches = range(ARCHES).map((i) => `M${END + i * span + pier} ${height}V150a${r} 54 0 0 1 ${2 * r} 0V${height}z`)
+  const marks = ticks.map(({ x }) => `M${x} 0v${deck * 0.26}`).join('')
   return (
     <g transform={`translate(0 ${y})`}>
       {look.hasArches && (
-        <path className="clocks-stone" fillRule="evenodd" d={`M0 0H${width}V${height}H0z${arches.join('z')}z`} />
+        <path fill="var(--stone)" fillRule="evenodd" d={`M0 0H${width}V${height}H0z${arches.join('')}`} />
       )}
-      <rect className="clocks-shade" y={5} width={width} height={deck} rx={look.deck.corner} />
-      <rect className="clocks-deck" width={width} height={deck} rx={look.deck.corner} />
-      <path
-        d={ticks.map(({ x }) => `M${x} 0v${deck * 0.26}`).join('')}
-        stroke="var(--scene-wood-shade)"
-        strokeWidth={2}
-      />
+      <rect fill="var(--scene-shade)" y={5} width={width} height={deck} rx={look.deck.corner} />
+      <rect fill="var(--deck)" width={width} height={deck} rx={look.deck.corner} />
+      <path d={marks} stroke="var(--scene-wood-shade)" strokeWidth={2} />
       {ticks.map(({ x, text }) => (
         <Words key={text} text={text} x={x} y={deck * 0.8 - 6} isDim />
       ))}
@@ -66,20 +61,12 @@ export function Beads({ steps, between: [from = 0, to = 0], x, y, look }: BeadsP
   return steps.map(({ friend, lamport, kind }) => {
     const color = hueColor(hueOf(friend))
     const at = x(lamport)
-    const hops =
-      kind === 'told' &&
-      from < lamport &&
-      lamport < to &&
-      look.hasRemarks &&
-      steps.some((one) => one.kind === 'heard' && one.lamport === lamport + 1)
+    const isRead = steps.some((one) => one.kind === 'heard' && one.lamport === lamport + 1)
+    const hops = look.hasRemarks && kind === 'told' && isRead && from < lamport && lamport < to
     return (
       <g key={friend + lamport} transform={`translate(${at} ${y})`}>
-        {hops && (
-          <>
-            <path d={`M0 0C0-52 ${pitch}-52 ${pitch} 0`} fill="none" stroke={color} strokeWidth={2.5} />
-            <Letter x={pitch / 2} y={-46} text="" color={color} size={10} />
-          </>
-        )}
+        {hops && <Stroke d={`M0 0C0-52 ${pitch}-52 ${pitch} 0`} color={color} width={2.5} />}
+        {hops && <Letter x={pitch / 2} y={-46} text="" color={color} size={10} />}
         <circle r={look.bead} fill={color} />
       </g>
     )

@@ -3,6 +3,7 @@ import {
   bent,
   hueColor,
   type LabProps,
+  type Layout,
   Person,
   type Placed as Standing,
   type Room,
@@ -21,11 +22,11 @@ import { Postbox } from '../figures/Buildings.tsx'
 import { Calendar } from '../figures/Calendar.tsx'
 import { House, Name } from '../figures/House.tsx'
 import { Letter } from '../figures/Letter.tsx'
-import { leastStreet, streetGap, streetIn } from '../figures/street.ts'
+import { OWN_MAIL, streetGap, streetIn } from '../figures/street.ts'
 import { stampOf } from '../../view-model/times.ts'
 import { Town } from '../figures/Town.tsx'
 import { useNow } from '../figures/use-now.ts'
-import { describeFriend, hidden, hueOf, isNote, keyOf, troubleOf } from '../../view-model/words.ts'
+import { describeFriend, hueOf, isNote, keyOf, troubleOf } from '../../view-model/words.ts'
 import { readingIn } from './Bound.tsx'
 import { Counter } from './Counter.tsx'
 import { Outside } from './Outside.tsx'
@@ -47,19 +48,12 @@ function planOf(room: Room, processes: readonly Standing[]) {
   }
 }
 
+const town = (street: Street & Layout) => <Town street={street} sky="sky" />
+
 /** Last write wins between two friends: each has a clock and a calendar, and their latest plans hang between them. */
 export function ConflictStage(props: LabProps<ClocksView>) {
   return (
-    <Scene
-      {...props}
-      label="Two friends, their clocks and their plans"
-      className="clocks-stage"
-      layout={planOf}
-      message={hidden}
-      island="none"
-      least={leastStreet}
-      under={(street) => <Town street={street} sky="sky" />}
-    >
+    <Scene {...props} {...OWN_MAIL} label="Two friends, their clocks and their plans" layout={planOf} under={town}>
       {(street) => <Neighbours {...props} street={street} />}
     </Scene>
   )
@@ -77,6 +71,7 @@ function Neighbours(given: Props) {
   const events = useEvents(view)
   const plans = allPlansOf(view).slice(-street.look.plans)
   const rivals = plansOf(view)
+  const losers = rivals.flatMap(({ event, fate }) => (fate === 'lost' ? event.friend : []))
   const clock = config.stamp
   const keepsAll = !isLastWrite(config)
   const verdict = keepsAll ? null : verdictOn(rivals, clock, view.dial)
@@ -93,12 +88,7 @@ function Neighbours(given: Props) {
         label={verdict === null ? 'The latest plans' : `${verdict.title}. ${verdict.why}`}
       />
       {view.friends.map((friend) => (
-        <Home
-          key={friend.id}
-          {...props}
-          {...{ friend, size }}
-          hasLost={rivals.some(({ event, fate }) => fate === 'lost' && event.friend === friend.id)}
-        />
+        <Home key={friend.id} {...props} {...{ friend, size }} hasLost={losers.includes(friend.id)} />
       ))}
       {street.look.hasPost &&
         view.friends.map(({ id }, i) => (
@@ -117,6 +107,10 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
   const { look, houses } = street
   const [plan, sibling] = versionsOf(notes, keyOf(view))
   const hue = hueOf(id)
+  const trouble = troubleOf(friend, world)
+  const unsettled = friend.waitsUntil !== null ? 'Locked' : sibling && 'Both'
+  const day = unsettled ?? plan?.value.slice(0, 10) ?? '?'
+  const color = hueColor(plan && !unsettled ? hueOf(plan.writer) : null)
   const inwards = id === view.friends[0]?.id ? 1 : -1
   const isLamport = (world.config as ClocksConfig).stamp === 'lamport'
   const reading = isLamport ? `time ${events.at(-1)?.lamport ?? 0}` : undefined
@@ -124,16 +118,7 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
     <Server id={id} label={describeFriend(friend, world)}>
       <g transform={`translate(0 ${houses[0].height / 2})`}>
         <House build={look.build} {...{ at, ahead, hue, size, reading }} dial={view.dial} />
-        <Calendar
-          {...look.calendar}
-          x={inwards * look.calendar.x}
-          day={
-            friend.waitsUntil !== null ? 'Locked' : sibling === undefined ? (plan?.value.slice(0, 10) ?? '?') : 'Both'
-          }
-          color={hueColor(
-            plan === undefined || sibling !== undefined || friend.waitsUntil !== null ? null : hueOf(plan.writer),
-          )}
-        />
+        <Calendar {...look.calendar} x={inwards * look.calendar.x} day={day} color={color} />
         <Person
           x={inwards * look.person.x}
           y={4}
@@ -143,13 +128,7 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
           facing={inwards > 0 ? 'right' : 'left'}
           mood={hasLost ? 'worried' : plan === undefined ? 'calm' : 'happy'}
         />
-        <Name
-          {...look.name}
-          x={inwards * look.name.x}
-          name={capitalize(id)}
-          trouble={troubleOf(friend, world)}
-          hue={hue}
-        />
+        <Name {...look.name} x={inwards * look.name.x} name={capitalize(id)} {...{ trouble, hue }} />
       </g>
     </Server>
   )

@@ -19,20 +19,16 @@ export function Counter({ events, street, size }: { events: readonly EventView[]
   return (
     <StagePart name="counter" usually={false}>
       <Board box={{ x: middle.x + (middle.width - width) / 2, y, width, height }} legs={look.hasRemarks ? 22 : 0}>
-        {counted.map((event, i) => (
-          <g
-            key={event.friend + event.number}
-            transform={`translate(${12 + ((width - 24) * (i + 0.5)) / counted.length} 0)`}
-          >
-            <Words
-              text={`#${event.hybrid.c}`}
-              y={height * 0.33}
-              size={height * 0.3}
-              color={hueColor(hueOf(event.friend))}
-            />
-            <Words text={deedOf(event)} y={height * 0.69} />
-          </g>
-        ))}
+        {counted.map((event, i) => {
+          const x = 12 + ((width - 24) * (i + 0.5)) / counted.length
+          const color = hueColor(hueOf(event.friend))
+          return (
+            <g key={event.friend + event.number}>
+              <Words text={`#${event.hybrid.c}`} x={x} y={height * 0.33} size={height * 0.3} color={color} />
+              <Words text={deedOf(event)} x={x} y={height * 0.69} />
+            </g>
+          )
+        })}
       </Board>
     </StagePart>
   )

@@ -9,8 +9,8 @@ import {
   Mark,
   Marks,
   memoByValue,
-  type Point,
   Presence,
+  Stroke,
   useShows,
 } from '../../../../ui/index.ts'
 
@@ -18,7 +18,7 @@ import type { ClocksConfig } from '../../protocol/config.ts'
 import type { Dial, EventView } from '../../view-model/view-types.ts'
 import { dishSeal } from '../figures/Dish.tsx'
 import { Letter, letterHeight } from '../figures/Letter.tsx'
-import type { Look, Street } from './look.ts'
+import type { Street } from './look.ts'
 import { errorText, isOff, stampOf, timeOfDay } from '../../view-model/times.ts'
 import { eventText, idOf } from '../../view-model/order.ts'
 import { selectEvent } from '../selection.ts'
@@ -54,7 +54,8 @@ interface PlansProps {
 export const Plans = memoByValue(function Plans(props: PlansProps) {
   const { plans, steps, dial, clock, street, size, label, wait, reading, now, keepsAll, isBounded } = props
   const { middle, look } = street
-  const { hung, x, width, font, line, ruler } = layOut(props)
+  const layout = layOut(props)
+  const { hung, x, line, ruler } = layout
   const showsWinner = useShows('wins', true)
   const hasCounter = useShows('counter', false) && !look.hasRemarks
   const rope = `M${-look.rope.overhang} ${line(0) - 3}Q${middle.width / 2} ${2 * line(middle.width / 2) - line(0)} ${middle.width + look.rope.overhang} ${line(0) - 3}`
@@ -63,7 +64,7 @@ export const Plans = memoByValue(function Plans(props: PlansProps) {
   return (
     <g transform={`translate(${middle.x} ${middle.y})`}>
       <g role="img" aria-label={label}>
-        <path className="clocks-line" d={rope} stroke="var(--scene-wood-shade)" strokeWidth={3} />
+        <Stroke d={rope} color="var(--scene-wood-shade)" width={3} />
         <Words text={look.titles.rope} x={middle.width / 2} y={look.rope.y - 16} />
         <Bridge
           {...{ look, y: ruler, width: middle.width, height: middle.height - ruler }}
@@ -81,47 +82,22 @@ export const Plans = memoByValue(function Plans(props: PlansProps) {
         {reading && <Bound {...{ reading, x, dial, size, look }} y={ruler} />}
         {now !== null && <Now at={now} {...{ x, size }} y={ruler} fliesRight={hung.every(({ to }) => to.x < x(now))} />}
         {hung.map((plan) => (
-          <Thread key={idOf(plan.event)} {...plan} {...{ look, size, dial, clock, isBounded }} />
+          <Thread key={idOf(plan.event)} {...props} {...plan} />
         ))}
-        {clock === 'wall' && !isBounded && wait === null && (
-          <Knowledge {...{ hung, dial, size }} y={ruler - size * 2.4} />
-        )}
+        {clock === 'wall' && !isBounded && wait === null && <Knowledge {...props} hung={hung} y={ruler - size * 2.4} />}
       </g>
-      <Letters {...{ hung, width, font, clock, dial, keepsAll, showsWinner }} />
+      <Marks label="Plans" ids={hung.map(({ event }) => idOf(event))}>
+        <Presence>
+          {hung.map((plan) => (
+            <Appear key={idOf(plan.event)} {...plan.peg}>
+              <Hanging {...props} {...layout} {...plan} />
+            </Appear>
+          ))}
+        </Presence>
+      </Marks>
     </g>
   )
 })
-
-type LettersProps = Pick<PlansProps, 'clock' | 'dial' | 'keepsAll'> & {
-  hung: Hung
-  width: number
-  font: number
-  showsWinner: boolean
-}
-
-function Letters({ hung, width, font, clock, dial, keepsAll, showsWinner }: LettersProps) {
-  return (
-    <Marks label="Plans" ids={hung.map(({ event }) => idOf(event))}>
-      <Presence>
-        {hung.map(({ event, fate, peg, wins }) => (
-          <Appear key={idOf(event)} {...peg}>
-            <Mark
-              id={idOf(event)}
-              label={`${eventText(event)}, ${fate}`}
-              className="clocks-event"
-              onPress={() => selectEvent(idOf(event))}
-            >
-              <Hanging
-                {...{ event, fate, width, font, clock, dial }}
-                ribbon={fate === 'lost' ? 'Lost' : keepsAll ? fate === 'kept' && 'Kept' : wins && showsWinner && 'Wins'}
-              />
-            </Mark>
-          </Appear>
-        ))}
-      </Presence>
-    </Marks>
-  )
-}
 
 function ticksOf({ clock, dial, street: { look, middle } }: PlansProps, x: ScaleLinear<number, number>) {
   const textOf = (tick: number) =>
@@ -152,17 +128,9 @@ function layOut({ plans, clock, dial, size, isBounded, street: { middle, look } 
   const range = [look.scale.margin, middle.width - look.scale.margin]
   // A shorter scale lets two close plans hang over their true times.
   const isCrowded = dial.isSlow && events.length === 2 && Math.max(...times) - Math.min(...times) < 8 * SECOND
-  const time = scaleLinear(
-    endsOf(isBounded ? [0, ...times] : times, dial.isSlow ? 10 * SECOND : 200 * MS, isCrowded ? 2 : 5),
-    range,
-  )
-  const x =
-    clock === 'lamport'
-      ? scaleLinear(
-          endsOf(events.map(stampAt), 1, 15).map((end) => end - 0.5),
-          range,
-        )
-      : time
+  const ends = endsOf(isBounded ? [0, ...times] : times, dial.isSlow ? 10 * SECOND : 200 * MS, isCrowded ? 2 : 5)
+  const counts = endsOf(events.map(stampAt), 1, 15).map((end) => end - 0.5)
+  const x = scaleLinear(clock === 'lamport' ? counts : ends, range)
   const font = Math.max(look.letter.font, size)
   const width = look.letter.width ?? Math.min(font * 7.6, middle.width / 5 - 10)
   const line = (at: number) => look.rope.y + look.rope.sag * (1 - (2 * (at / middle.width) - 1) ** 2)
@@ -171,11 +139,8 @@ function layOut({ plans, clock, dial, size, isBounded, street: { middle, look } 
   const edge = width / 2 + look.letter.margin
   let last = edge - pitch
   const hung = plans.map((plan, i) => {
-    last = clamp(
-      clock === 'lamport' ? x(plan.event.lamport) : time(plan.event.trueAt),
-      last + pitch,
-      middle.width - edge - pitch * (plans.length - 1 - i),
-    )
+    const wanted = x(clock === 'lamport' ? plan.event.lamport : plan.event.trueAt)
+    last = clamp(wanted, last + pitch, middle.width - edge - pitch * (plans.length - 1 - i))
     const peg = { x: last, y: line(last) }
     const from = { x: last, y: peg.y + letterHeight(font, true) + font * look.letter.tail }
     const wins = plan.fate === 'kept' && events.every((event) => stampAt(event) <= stampAt(plan.event))
@@ -190,66 +155,64 @@ function endsOf(places: readonly number[], unit: number, least: number): number[
   return [Math.min(last - least, Math.floor(Math.min(...places) / unit)) * unit, last * unit]
 }
 
-type ThreadProps = ShownPlan &
-  Pick<PlansProps, 'size' | 'dial' | 'clock' | 'isBounded'> & { from: Point; to: Point; look: Look }
+type PlanProps = PlansProps & Hung[number]
 
 /** It leans by the error of the writer's clock. */
-function Thread({ event, fate, from, to, look, size, dial, clock, isBounded }: ThreadProps) {
+function Thread({ event, fate, from, to, street: { look }, size, dial, clock, isBounded }: PlanProps) {
   const color = hueColor(hueOf(event.friend))
   const skew = event.wall - event.trueAt
   const isLeaning =
     clock === 'wall' && look.hasRemarks && !isBounded && isOff(skew, dial) && Math.abs(to.x - from.x) > 200
-  const text = errorText(skew, dial)
+  const error = { text: errorText(skew, dial), x: from.x + (to.x - from.x) * 0.24, y: to.y - 22 }
 
   return (
     <g opacity={fate === 'replaced' ? 0.5 : 1}>
       {isLeaning && (
         <>
-          <path
-            className="clocks-line"
-            d={`M${from.x} ${from.y}V${to.y}`}
-            stroke={color}
-            strokeWidth={2.5}
-            strokeDasharray="0 8"
-          />
-          <path className="clocks-line" d={`M${from.x} ${to.y}H${to.x}`} stroke="#f5b921" strokeWidth={10} />
-          <Label
-            text={text}
-            x={from.x + (to.x - from.x) * 0.24}
-            y={to.y - 22}
-            weight={700}
-            className="tabular"
-            size={size + 3}
-            color={'var(--fault)'}
-          />
+          <Stroke d={`M${from.x} ${from.y}V${to.y}`} color={color} width={2.5} dash="0 8" />
+          <Stroke d={`M${from.x} ${to.y}H${to.x}`} color="#f5b921" width={10} />
+          <Label {...error} weight={700} className="tabular" size={size + 3} color="var(--fault)" />
         </>
       )}
       <m.path
-        className="clocks-line"
+        fill="none"
+        strokeLinejoin="round"
         initial={{ d: `M${from.x} ${from.y - 40}V${from.y}L${from.x} ${from.y}` }}
         animate={{ d: `M${from.x} ${from.y - 40}V${from.y}L${to.x} ${to.y}` }}
         stroke={color}
         strokeWidth={look.thread.width}
       />
       <m.g initial={{ x: from.x, y: from.y }} animate={{ x: to.x, y: to.y }}>
-        <circle className="clocks-paper" r={look.thread.rim} />
+        <circle fill="var(--paper)" r={look.thread.rim} />
         <circle r={look.thread.knot} fill={color} />
       </m.g>
     </g>
   )
 }
 
-type HangingProps = ShownPlan &
-  Pick<PlansProps, 'dial' | 'clock'> & { ribbon: string | false; width: number; font: number }
+const RIBBON = 'M-2.6-.6H2.6l-.4.6.4.6H-2.6l.4-.6z'
 
 /** A letter below its peg, with a ribbon if it wins or is lost. A lost one hangs askew. */
-function Hanging({ event, fate, ribbon, width, font, clock, dial }: HangingProps) {
+function Hanging({
+  event,
+  fate,
+  wins,
+  width,
+  font,
+  clock,
+  dial,
+  keepsAll,
+}: PlanProps & { width: number; font: number }) {
+  const isWinner = useShows('wins') && wins
+  const ribbon = fate === 'lost' ? 'Lost' : keepsAll ? fate === 'kept' && 'Kept' : isWinner && 'Wins'
+  const id = idOf(event)
   const text = event.values.join().slice(0, 10)
   const stamp = stampOf(event, clock, dial)
   const seal = width > 100 && dishSeal(text, font)
   const height = letterHeight(font, true) + (seal ? font * 0.9 : 0)
   return (
-    <>
+    <Mark id={id} label={`${eventText(event)}, ${fate}`} className="clocks-event" onPress={() => selectEvent(id)}>
+      {' '}
       <g transform={fate === 'lost' ? 'rotate(-7)' : undefined}>
         <rect className="clocks-hit" x={-width / 2 - 5} width={width + 10} height={height + 12} rx={10} />
         <Letter
@@ -263,16 +226,19 @@ function Hanging({ event, fate, ribbon, width, font, clock, dial }: HangingProps
         />
         {ribbon && (
           <g transform={`translate(0 ${height + font * 0.62})`}>
-            <path
-              d="M-2.6-.6H2.6l-.4.6.4.6H-2.6l.4-.6z"
-              transform={`scale(${font})`}
-              fill={fate === 'lost' ? 'var(--warn)' : 'var(--ink)'}
-            />
+            <path d={RIBBON} transform={`scale(${font})`} fill={fate === 'lost' ? 'var(--warn)' : 'var(--ink)'} />
             <Words text={ribbon} color={'var(--panel)'} />
           </g>
         )}
       </g>
-      <rect className="clocks-wood" x={-font * 0.2} y={-font * 0.65} width={font * 0.4} height={font * 1.1} rx={3} />
-    </>
+      <rect
+        fill="var(--scene-wood)"
+        x={-font * 0.2}
+        y={-font * 0.65}
+        width={font * 0.4}
+        height={font * 1.1}
+        rx={3}
+      />{' '}
+    </Mark>
   )
 }

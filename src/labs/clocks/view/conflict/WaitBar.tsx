@@ -1,6 +1,6 @@
 import type { ScaleLinear } from 'd3'
 import type { Micros } from '../../../../kit/index.ts'
-import { clamp, hueColor, type Point } from '../../../../ui/index.ts'
+import { clamp, hueColor, type Point, Stroke } from '../../../../ui/index.ts'
 import { idOf } from '../../view-model/order.ts'
 import type { ClocksView, Dial } from '../../view-model/view-types.ts'
 import { hueOf } from '../../view-model/words.ts'
@@ -73,33 +73,22 @@ export function EndedWaits({
   x,
   dial,
   look,
-}: Pick<WaitBarProps, 'x' | 'dial' | 'look'> & { waits: readonly EndedWait[] }) {
+}: Omit<WaitBarProps, 'wait' | 'from'> & { waits: readonly EndedWait[] }) {
   const y = look.scale.y + look.deck.height + 6
   const height = 1.8 * look.waitBar
   return waits.map(({ friend, from, length, stamp }) => {
-    const width = x(length) - x(0)
+    const box = { x: x(from), y, width: x(length) - x(0), height }
     const span = spanText(length, dial)
     return (
       <g key={friend + from} data-stage-part="waits">
         {from + length < stamp && (
           <>
-            <path
-              d={`M${x(from + length)} ${y}V${look.scale.y}H${x(stamp)}`}
-              fill="none"
-              stroke="var(--bad)"
-              strokeWidth={5}
-            />
+            <Stroke d={`M${x(from + length)} ${y}V${look.scale.y}H${x(stamp)}`} color="var(--bad)" width={5} />
             <Words text="✕ OK too early" x={x(from + length)} y={look.scale.y - 16} anchor="end" color="var(--bad)" />
           </>
         )}
-        <rect x={x(from)} {...{ y, width, height }} rx={6} fill={hueColor(hueOf(friend))} />
-        <Words
-          text={[`waited ${span}`, span, '']}
-          x={x(from) + width / 2}
-          y={y + height / 2}
-          width={width}
-          color="var(--on-strong)"
-        />
+        <rect {...box} rx={6} fill={hueColor(hueOf(friend))} />
+        <Words text={[`waited ${span}`, span, '']} box={box} color="var(--on-strong)" />
       </g>
     )
   })

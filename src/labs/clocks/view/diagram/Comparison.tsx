@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import { capitalize } from '../../../../kit/index.ts'
-import { Card, Label, textWidth } from '../../../../ui/index.ts'
+import { Card, clamp, Label, textWidth } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { nounOf } from '../caption.ts'
 import { eventText, orderBy, readingOf } from '../../view-model/order.ts'
@@ -61,13 +61,9 @@ function Rule({ sheet: { card }, clock }: { sheet: DiagramSheet; clock: ClockNam
   )
 }
 
-function Column(props: {
-  sheet: DiagramSheet
-  clock: ClockName
-  event: EventView
-  other: EventView | undefined
-  k: number
-}) {
+type Shown = { sheet: DiagramSheet; clock: ClockName }
+
+function Column(props: Shown & { event: EventView; other: EventView | undefined; k: number }) {
   const { sheet, clock, event, other, k } = props
   const { look, card, friends, pitch } = sheet
   const color = planColor(event.values[0])
@@ -85,23 +81,12 @@ function Column(props: {
       : [{ lane: sheet.middleLane, text: readingOf(clock, event, friends), isAhead: isHigher }]
   return (
     <>
-      <g transform={`translate(${head.x} ${head.y})`}>
-        <Label text={`${capitalize(event.friend)}’s`} y={-5} size={14} color="var(--dim)" anchor={head.anchor} />
-        <Label
-          text={nounOf(event).slice(0, 10)}
-          y={isTall ? 17 : 11}
-          size={head.size}
-          weight={700}
-          color={color}
-          anchor={head.anchor}
-        />
-      </g>
+      <Label {...head} text={`${capitalize(event.friend)}’s`} y={head.y - 5} size={14} color="var(--dim)" />
+      <Label {...head} text={nounOf(event).slice(0, 10)} y={head.y + (isTall ? 17 : 11)} weight={700} color={color} />
       {cells.map(({ lane, text, isAhead }) => {
         const { x, y } = sheet.cell(k, lane)
-        const size = Math.max(
-          14,
-          Math.min(clock === 'vector' ? half * 1.25 : look.number, (card.width * 0.31) / textWidth(text, 1)),
-        )
+        const wanted = clock === 'vector' ? half * 1.25 : look.number
+        const size = clamp(wanted, 14, (card.width * 0.31) / textWidth(text, 1))
         const wide = Math.max(half, textWidth(text, size) / 2 + 5)
         const high = Math.max(half, size * 0.75)
         return (
@@ -117,22 +102,13 @@ function Column(props: {
   )
 }
 
-function Signs({
-  sheet,
-  clock,
-  first,
-  second,
-}: {
-  sheet: DiagramSheet
-  clock: ClockName
-  first: EventView
-  second: EventView
-}) {
+function Signs({ sheet, clock, first, second }: Shown & Record<'first' | 'second', EventView>) {
   const isTie = readingOf(clock, first, sheet.friends) === readingOf(clock, second, sheet.friends)
   const differences =
     clock === 'vector'
       ? sheet.friends.map((id, lane) => ({ lane, by: (first.vector[id] ?? 0) - (second.vector[id] ?? 0) }))
       : [{ lane: sheet.middleLane, by: isTie ? 0 : orderBy(clock, first, second) === 'after' ? 1 : -1 }]
+  const title = `${CLOCK_NAMES[clock]} timestamps${clock === 'lamport' ? '' : ', ms'}`
   const top = sheet.cell(0.5, sheet.middleLane)
   return (
     <>
@@ -140,15 +116,7 @@ function Signs({
         const { x, y } = sheet.cell(0.5, lane)
         return <Label key={lane} text={by > 0 ? '>' : by < 0 ? '<' : '='} x={x} y={y - 1} size={22} />
       })}
-      {clock !== 'vector' && (
-        <Label
-          text={`${CLOCK_NAMES[clock]} timestamps${clock === 'lamport' ? '' : ', ms'}`}
-          x={top.x}
-          y={top.y - 113}
-          size={14}
-          color="var(--dim)"
-        />
-      )}
+      {clock !== 'vector' && <Label text={title} x={top.x} y={top.y - 113} size={14} color="var(--dim)" />}
     </>
   )
 }
@@ -157,16 +125,11 @@ function Conclusion({ sheet, verdict, isVector }: { sheet: DiagramSheet; verdict
   const { card, look } = sheet
   const at = look.verdict(card, sheet.cell(0, sheet.middleLane), isVector)
   if (at === null) return null
+  const color = verdict.isBad ? 'var(--warn)' : 'var(--ink)'
   const isTall = card.height > 480
   return (
     <g transform={`translate(${at.join(' ')})`}>
-      <Label
-        text={verdict.title}
-        y={-6}
-        size={isTall && card.width > 200 ? 21 : 18}
-        weight={700}
-        color={verdict.isBad ? 'var(--warn)' : 'var(--ink)'}
-      />
+      <Label text={verdict.title} y={-6} size={isTall && card.width > 200 ? 21 : 18} weight={700} color={color} />
       <Label text={verdict.why} y={isTall ? 17 : 14} size={14} color="var(--dim)" />
     </g>
   )

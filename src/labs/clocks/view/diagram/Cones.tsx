@@ -1,7 +1,7 @@
 import { curveBumpX, curveBumpY, line } from 'd3'
 import { m } from 'framer-motion'
 import { plural } from '../../../../kit/index.ts'
-import { clamp, Label, type Point } from '../../../../ui/index.ts'
+import { clamp, Label } from '../../../../ui/index.ts'
 import { nameOf } from '../caption.ts'
 import { idOf, type Order } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
@@ -19,16 +19,14 @@ export function Cones({ placed, subject }: { placed: Placed<DiagramSheet>; subje
   const { first, relations } = subject
   if (first === undefined || !subject.isShaded) return null
   const orders = [...relations.values()]
+  const shade = (order: Order, fill: string) => (
+    <m.path initial={false} animate={{ d: cone(placed, subject, order) }} fill={fill} opacity={0.6} />
+  )
   const Name = placed.sheet.across === 'x' ? NameBeside : NameBelow
   return (
     <>
-      <m.path
-        initial={false}
-        animate={{ d: cone(placed, subject, 'before') }}
-        fill="var(--violet-soft)"
-        opacity={0.6}
-      />
-      <m.path initial={false} animate={{ d: cone(placed, subject, 'after') }} fill="var(--gold-soft)" opacity={0.6} />
+      {shade('before', 'var(--violet-soft)')}
+      {shade('after', 'var(--gold-soft)')}
       {REGIONS.map((region, i) => (
         <Name
           key={region.order}
@@ -51,42 +49,23 @@ interface NameProps {
   subject: string
 }
 
-const NameBeside = ({ region: { short, color }, sheet: { frame }, along, events }: NameProps) => (
-  <Label
-    text={`${short}\n${events}`}
-    x={frame.x + 7}
-    y={frame.y + along}
-    anchor="start"
-    size={14}
-    lines={2}
-    weight={700}
-    color={color}
-  />
-)
+function NameBeside({ region: { short, color }, sheet: { frame }, along, events }: NameProps) {
+  const place = { x: frame.x + 7, y: frame.y + along, anchor: 'start' } as const
+  return <Label {...place} text={`${short}\n${events}`} size={14} lines={2} weight={700} color={color} />
+}
 
-function NameBelow({
-  region: { name, short, link, color },
-  sheet: { frame, length },
-  along,
-  events,
-  subject,
-}: NameProps) {
+function NameBelow({ region, sheet: { frame, length }, along, events, subject }: NameProps) {
+  const { name, short, link, color } = region
   const x = frame.x + along
   const bottom = frame.y + frame.height
   const count = plural(events, 'event')
   const title = length < 640 ? short : name
   if (frame.height < 480) return <Label text={`${title}: ${count}`} {...{ x, color }} y={bottom - 17} weight={700} />
-  const isLong = length > 880
+  const [text, note] = length > 880 ? [`${count} ${name.toLowerCase()}`, `${link} ${subject}`] : [title, count]
   return (
     <>
-      <Label
-        text={isLong ? `${count} ${name.toLowerCase()}` : title}
-        {...{ x, color }}
-        y={bottom - 48}
-        size={18}
-        weight={700}
-      />
-      <Label text={isLong ? `${link} ${subject}` : count} x={x} y={bottom - 25} size={14} color="var(--dim)" />
+      <Label {...{ text, x, color }} y={bottom - 48} size={18} weight={700} />
+      <Label text={note} x={x} y={bottom - 25} size={14} color="var(--dim)" />
     </>
   )
 }
@@ -115,18 +94,11 @@ function cone({ sheet, events, along }: Placed<DiagramSheet>, { first, relations
   const nearest = (isUpright ? crossings[0] : crossings.at(-1)) ?? end
   const third = isPast ? clamp(nearest, length * 0.31, length * 0.36) : clamp(nearest, length * 0.66, length * 0.7)
   const lanes = crossings.map((crossing, lane) => at(crossing, lane))
+  const labels = (sheet.frame.height < 480 ? 30 : 68) / sheet.pitch
   const points = isUpright
     ? [at(third, edges[0]), at(third, -28 / sheet.pitch), ...lanes, at(crossings.at(-1) ?? end, edges[1])]
-    : [
-        at(crossings[0] ?? end, edges[0]),
-        ...lanes,
-        at(third, edges[1] - (sheet.frame.height < 480 ? 30 : 68) / sheet.pitch),
-        at(third, edges[1]),
-      ]
-  const edge = line<Point>(
-    ({ x }) => x,
-    ({ y }) => y,
-  ).curve(isUpright ? curveBumpX : curveBumpY)(points)
+    : [at(crossings[0] ?? end, edges[0]), ...lanes, at(third, edges[1] - labels), at(third, edges[1])]
+  const edge = line().curve(isUpright ? curveBumpX : curveBumpY)(points.map(({ x, y }) => [x, y]))
   const a = at(end, edges[1])
   const b = at(end, edges[0])
   return `${edge}L${a.x},${a.y}L${b.x},${b.y}Z`

@@ -1,8 +1,8 @@
-import { memo, useCallback, useId } from 'react'
+import { memo, useId } from 'react'
 import { Card, Label, type LabProps, Scene } from '../../../../ui/index.ts'
 import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import type { Subject } from '../../view-model/subject.ts'
-import { hidden } from '../../view-model/words.ts'
+import { OWN_MAIL } from '../figures/street.ts'
 import { Comparison } from './Comparison.tsx'
 import { Cones } from './Cones.tsx'
 import { Events } from './Events.tsx'
@@ -18,21 +18,10 @@ export function Diagram(props: LabProps<ClocksView>) {
   const { view, world } = props
   const { events, subject } = useSubject(props)
   const count = view.friends.length
-  const least = useCallback(
-    (narrow: boolean) =>
-      narrow ? { width: 104 + 56 * count, height: 400 } : { width: 820, height: Math.min(130 + 56 * count, 445) },
-    [count],
-  )
+  const least = (narrow: boolean) =>
+    narrow ? { width: 104 + 56 * count, height: 400 } : { width: 820, height: Math.min(130 + 56 * count, 445) }
   return (
-    <Scene
-      {...props}
-      label="Friends and their messages"
-      className="clocks-stage"
-      layout={sheetOf}
-      message={hidden}
-      island="none"
-      least={least}
-    >
+    <Scene {...props} {...OWN_MAIL} label="Friends and their messages" layout={sheetOf} least={least}>
       {(sheet) => (
         <>
           <Plot {...props} sheet={sheet} events={events} subject={subject} />
@@ -67,22 +56,14 @@ function Plot(props: LabProps<ClocksView> & { sheet: DiagramSheet; events: reado
 const History = memo(function History({ placed, subject }: { placed: Placed<DiagramSheet>; subject: Subject }) {
   const { sheet, events, along } = placed
   const { frame, look } = sheet
+  const corner = { x: frame.x + look.earlier.x, y: frame.y + look.earlier.y - 5 }
   const earlier = events.filter((event) => along(event) < sheet.radius).length
   return (
     <>
       <Cones placed={placed} subject={subject} />
       <Lanes placed={placed} />
       <Arrows placed={placed} />
-      {earlier > 0 && (
-        <Label
-          text={`+${earlier} earlier`}
-          x={frame.x + look.earlier.x}
-          y={frame.y + look.earlier.y - 5}
-          size={14}
-          color="var(--dim)"
-          anchor="start"
-        />
-      )}
+      {earlier > 0 && <Label {...corner} text={`+${earlier} earlier`} size={14} color="var(--dim)" anchor="start" />}
       {look.hasRemarks && <TimeScale placed={placed} from={earlier > 0 ? 130 : 28} />}
     </>
   )

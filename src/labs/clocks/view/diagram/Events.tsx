@@ -21,6 +21,7 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
       {shown.map((event) => {
         const id = idOf(event)
         const order = relations.get(id)
+        const isLost = lost.has(id)
         const isCompared = event === first || event === second
         return (
           <Mark
@@ -34,18 +35,8 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
             onPress={() => selectEvent(id)}
             onPoint={(isOn) => setPointed(isOn ? id : null)}
           >
-            <Dot
-              event={event}
-              sheet={sheet}
-              rank={event === first ? 1 : event === second ? 2 : 0}
-              isLost={lost.has(id)}
-            />
-            <Labels
-              event={event}
-              placed={placed}
-              reading={stampOf(event, sheet, subject, id === pointed)}
-              isLost={lost.has(id)}
-            />
+            <Dot {...{ event, sheet, isLost }} rank={event === first ? 1 : event === second ? 2 : 0} />
+            <Labels {...{ event, placed, isLost }} reading={stampOf(event, sheet, subject, id === pointed)} />
           </Mark>
         )
       })}
@@ -54,13 +45,8 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
 })
 
 /** The timestamp beside an event, or null where there is no room for it. */
-function stampOf(
-  event: EventView,
-  sheet: DiagramSheet,
-  { clock, first, second }: Subject,
-  isPointed: boolean,
-): string | null {
-  const { friends, look } = sheet
+function stampOf(event: EventView, { friends, look }: DiagramSheet, subject: Subject, isPointed: boolean) {
+  const { clock, first, second } = subject
   const isDecision = event.kind === 'decided'
   const isCompared = event === first || event === second
   if (clock === 'vector') {
@@ -82,6 +68,7 @@ function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: DiagramS
   const r = isDecision ? sheet.radius : sheet.look.ring
   const color = planColor(isDecision ? event.values[0] : (event.values[0] ?? event.holds[0]))
   const isSolid = isDecision && !isLost
+  const paint = isSolid ? { fill: color } : { fill: 'var(--panel)', stroke: color, strokeWidth: 3 }
   const text = shortPlan(event.values.join())
   const size = r > 20 ? 18 : 14
   const half = isDecision ? Math.max(r, textWidth(text, size, 640) / 2 + 5) : r
@@ -92,14 +79,7 @@ function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: DiagramS
       {rank > 0 && (
         <rect className="clocks-picked" {...disc(sheet.radius > 20 ? 7 : 4)} data-second={rank === 2 || undefined} />
       )}
-      <m.rect
-        {...disc(0)}
-        initial={{ scale: 0.5 }}
-        animate={{ scale: 1 }}
-        fill={isSolid ? color : 'var(--panel)'}
-        stroke={color}
-        strokeWidth={isSolid ? 0 : 3}
-      />
+      <m.rect {...disc(0)} {...paint} initial={{ scale: 0.5 }} animate={{ scale: 1 }} />
       {isDecision && <Label {...{ text, size }} weight={640} color={isSolid ? 'var(--on-strong)' : color} />}
       {isLost && <StatusBadge status="down" x={half * 0.9} y={r * 0.8} r={r > 20 ? 12 : 9} />}
     </>
@@ -128,27 +108,12 @@ function Labels(props: { event: EventView; placed: Placed<DiagramSheet>; reading
   const isConflict = kind === 'heard' && holds.length > 1 && values.length === 1
   const outcome =
     !look.hasRemarks || pitch < ROOMY_PITCH ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
+  const stamp = { ...look.reading(reach, isBelow), size: radius > 20 ? 17 : 14, weight: 560 }
+  const below = { y: reach + (isBelow && reading !== null ? 34 : 16), size: 17, weight: 640 }
   return (
     <>
-      {reading !== null && (
-        <Label
-          text={reading}
-          className="clocks-reading"
-          size={radius > 20 ? 17 : 14}
-          weight={560}
-          {...look.reading(reach, isBelow)}
-        />
-      )}
-      {outcome !== null && (
-        <Label
-          text={outcome}
-          x={isLost ? 0 : -18}
-          y={reach + (isBelow && reading !== null ? 40 : 22) - 6}
-          size={17}
-          weight={640}
-          color={isLost ? 'var(--warn)' : 'var(--ink)'}
-        />
-      )}
+      {reading !== null && <Label {...stamp} text={reading} className="clocks-reading" />}
+      {outcome !== null && <Label {...below} text={outcome} {...(isLost ? { color: 'var(--warn)' } : { x: -18 })} />}
     </>
   )
 }

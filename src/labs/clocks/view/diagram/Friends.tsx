@@ -57,19 +57,13 @@ const Friend = memo(function Friend({ id, status, label, sheet, plans, trouble, 
   const height = Math.min(104, sheet.pitch * 0.8)
   const isRoomy = sheet.pitch >= 92
   const all = plans === '' ? [] : plans.split(' ')
+  const mood = trouble !== null || all.length > 1 ? 'worried' : 'calm'
+  const note = trouble ?? (error !== null && sheet.frame.x > 160 ? `clock ${error}` : error)
   return (
     <Server id={id} label={label}>
       {hasFigure && (
         <g style={{ '--term-1': planColor(status === 'up' ? all[0] : undefined) } as CSSProperties}>
-          <Person
-            x={x - 36}
-            y={height / 2}
-            size={height}
-            hue={1}
-            who={id}
-            facing="right"
-            mood={trouble !== null || all.length > 1 ? 'worried' : 'calm'}
-          />
+          <Person x={x - 36} y={height / 2} size={height} hue={1} who={id} facing="right" mood={mood} />
         </g>
       )}
       <Label text={capitalize(id)} x={x} y={isRoomy ? -6 : -8} size={isRoomy ? 26 : 20} weight={700} anchor="start" />
@@ -83,14 +77,7 @@ const Friend = memo(function Friend({ id, status, label, sheet, plans, trouble, 
           ))}
         </text>
       )}
-      <Label
-        text={trouble ?? (error !== null && sheet.frame.x > 160 ? `clock ${error}` : error) ?? ''}
-        x={x}
-        y={isRoomy ? 39 : 11}
-        weight={600}
-        color={fill}
-        anchor="start"
-      />
+      <Label text={note ?? ''} x={x} y={isRoomy ? 39 : 11} weight={600} color={fill} anchor="start" />
     </Server>
   )
 })

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Micros, WorldView } from '../../../../kit/index.ts'
-import { Arrow, behindTip, between, crossPath, pathThrough, Pill, type Point } from '../../../../ui/index.ts'
+import { Arrow, behindTip, between, crossPath, pathThrough, Pill, type Point, Stroke } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { idOf } from '../../view-model/order.ts'
 import { isNote, planColor, shortPlan } from '../../view-model/words.ts'
@@ -25,7 +25,7 @@ export function Lanes({ placed: { sheet, events, along, now } }: { placed: Place
     const own = events.filter((event) => event.friend === friend)
     return (
       <g key={friend} strokeLinecap="round">
-        <path className="clocks-lane" d={pathThrough([sheet.at(16, lane), sheet.at(sheet.length - 16, lane)])} />
+        <Stroke d={pathThrough([sheet.at(16, lane), sheet.at(sheet.length - 16, lane)])} color="var(--line-strong)" />
         {own.flatMap((event, i) => {
           const next = own[i + 1]
           const end = next === undefined ? now : along(next)
@@ -111,7 +111,7 @@ export function UnderWay(props: UnderWayProps) {
     const start = pointOf(placed, event)
     const end = lossOf(event)
     return (
-      <g key={idOf(event)} className="clocks-dropped">
+      <g key={idOf(event)} stroke="var(--fault)" strokeWidth={2.5}>
         <path d={pathThrough([behindTip(end, start, draw ? sheet.radius + 6 : 0), end])} strokeDasharray="4 5" />
         {lostMark ? <g transform={`translate(${end.x} ${end.y})`}>{lostMark}</g> : <path d={crossPath(end, 9)} />}
       </g>

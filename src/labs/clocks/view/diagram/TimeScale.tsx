@@ -1,9 +1,10 @@
 import { MS, SECOND } from '../../../../kit/index.ts'
 import type { Placed } from './Lanes.tsx'
-import { Label, spacedOut } from '../../../../ui/index.ts'
+import { Label, spacedOut, Stroke } from '../../../../ui/index.ts'
 
 /** With less room above the first lane, the scale would touch that lane's timestamps. */
 const MIN_HEADROOM = 90
+const WORDS = { y: 17, size: 14, color: 'var(--dim)' }
 
 /** Events are spaced by cause, not by duration, so the scale has a tick with the true time of each decision. */
 export function TimeScale({ placed: { sheet, events, along }, from }: { placed: Placed; from: number }) {
@@ -18,17 +19,15 @@ export function TimeScale({ placed: { sheet, events, along }, from }: { placed: 
     <g transform={`translate(${frame.x} ${frame.y})`}>
       {ticks.map(({ x, time }) => (
         <g key={x}>
-          <path className="clocks-time" d={`M${x} 0v7`} />
+          <Stroke d={`M${x} 0v7`} color="var(--line-strong)" />
           <Label
-            text={time < SECOND ? `${Math.round(time / MS)} ms` : `${(time / SECOND).toFixed(2)} s`}
+            {...WORDS}
             x={x}
-            y={17}
-            size={14}
-            color="var(--dim)"
+            text={time < SECOND ? `${Math.round(time / MS)} ms` : `${(time / SECOND).toFixed(2)} s`}
           />
         </g>
       ))}
-      <Label text="true time →" x={length - 16} y={17} size={14} color="var(--dim)" anchor="end" />
+      <Label {...WORDS} text="true time →" x={length - 16} anchor="end" />
     </g>
   )
 }

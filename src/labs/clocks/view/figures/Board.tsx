@@ -10,14 +10,14 @@ export function Board({ box, legs, children }: { box: Box; legs: number; childre
       {legs > 0 &&
         [44, width - 44].map((at) => (
           <g key={at} transform={`translate(${at} ${height})`}>
-            <ellipse className="clocks-shade" cy={legs} rx={26} ry={5} />
-            <rect className="clocks-wood-shade" x={-8} y={-4} width={16} height={legs + 4} rx={3} />
+            <ellipse fill="var(--scene-shade)" cy={legs} rx={26} ry={5} />
+            <rect fill="var(--scene-wood-shade)" x={-8} y={-4} width={16} height={legs + 4} rx={3} />
           </g>
         ))}
-      <rect className="clocks-wood" {...{ width, height }} rx={edge + 2} />
+      <rect fill="var(--scene-wood)" {...{ width, height }} rx={edge + 2} />
       <rect x={edge} y={edge} width={width - 2 * edge} height={height - 2 * edge} rx={5} fill="#2b3d3c" />
       <rect x={edge} y={edge} width={width - 2 * edge} height={5} rx={2} opacity={0.2} />
-      {legs > 0 && <rect className="clocks-wood-shade" x={-6} y={height - 7} width={width + 12} height={9} rx={4} />}
+      {legs > 0 && <rect fill="var(--scene-wood-shade)" x={-6} y={height - 7} width={width + 12} height={9} rx={4} />}
       <g className="clocks-chalk">{children}</g>
     </g>
   )

@@ -1,4 +1,5 @@
 import { memo } from 'react'
+import { Stroke } from '../../../../ui/index.ts'
 import { dishSeal } from './Dish.tsx'
 import { Words } from './Labels.tsx'
 
@@ -14,39 +15,24 @@ interface CalendarProps {
 }
 
 /** A plan for dinner, as a calendar's page. */
-export const Calendar = memo(function Calendar({
-  x = 0,
-  y,
-  width,
-  height,
-  color,
-  day,
-  title = 'Dinner',
-}: CalendarProps) {
+export const Calendar = memo(function Calendar(props: CalendarProps) {
+  const { x = 0, y, width, height, color, day, title = 'Dinner' } = props
   const isSmall = width < 120
   const dish = !isSmall && dishSeal(day, 21)
   const head = isSmall ? 20 : 32
   const r = isSmall ? 5 : 8
   const half = width / 2
+  const size = isSmall ? 16 : Math.min(width * 0.175, (width * 1.4) / day.length)
   return (
     <g transform={`translate(${x} ${y})`} pointerEvents="none">
-      <rect className="clocks-shade" x={3 - half} y={5} {...{ width, height }} rx={r} />
-      <rect className="clocks-paper" x={-half} {...{ width, height }} rx={r} />
+      <rect fill="var(--scene-shade)" x={3 - half} y={5} {...{ width, height }} rx={r} />
+      <rect fill="var(--paper)" x={-half} {...{ width, height }} rx={r} />
 
       <path d={`M${-half} ${head}V${r}q0 ${-r} ${r} ${-r}H${half - r}q${r} 0 ${r} ${r}V${head}z`} fill={color} />
-      {!isSmall && (
-        <path className="clocks-line" d={`M${16 - half} -7v8M${half - 16} -7v8`} stroke="#e0b04f" strokeWidth={6} />
-      )}
+      {!isSmall && <Stroke d={`M${16 - half} -7v8M${half - 16} -7v8`} color="#e0b04f" width={6} />}
       <Words text={title} y={head / 2} color={'var(--on-strong)'} />
       {dish && <g transform={`translate(${26 - half} ${(head + height) / 2})`}>{dish}</g>}
-      <Words
-        text={day}
-        x={dish ? 21 : 0}
-        y={(head + height) / 2}
-        size={isSmall ? 16 : Math.min(width * 0.175, (width * 1.4) / day.length)}
-        weight={700}
-        color={color}
-      />
+      <Words text={day} x={dish ? 21 : 0} y={(head + height) / 2} size={size} weight={700} color={color} />
     </g>
   )
 })

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react'
+import { Stroke } from '../../../../ui/index.ts'
 
 /** Each is about 40 wide, around the origin. */
 const PICTURES: Readonly<Record<string, ReactNode>> = {
   Pizza: (
     <>
       <path d="M-14-10L0 18l14-28z" fill="#f7cb57" />
-      <path className="clocks-line" d="M-14-11q14-7 28 0" stroke="#d2914a" strokeWidth={6} />
-      <path className="clocks-line" d="M-5-4h0m10 1h0m-5 9h0" stroke="#d9543f" strokeWidth={5.5} />
+      <Stroke d="M-14-11q14-7 28 0" color="#d2914a" width={6} />
+      <Stroke d="M-5-4h0m10 1h0m-5 9h0" color="#d9543f" width={5.5} />
     </>
   ),
   Sushi: (
@@ -18,17 +19,17 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
   ),
   Tacos: (
     <>
-      <path className="clocks-line" d="M-14 1h0m5-8h0m9-3h0m9 3h0m5 8h0" stroke="#74b25f" strokeWidth={9} />
-      <path className="clocks-line" d="M-5-10h0m11 1h0" stroke="#d9543f" strokeWidth={6} />
+      <Stroke d="M-14 1h0m5-8h0m9-3h0m9 3h0m5 8h0" color="#74b25f" width={9} />
+      <Stroke d="M-5-10h0m11 1h0" color="#d9543f" width={6} />
       <path d="M-18 11a18 19 0 0 1 36 0z" fill="#f2bb4b" />
-      <path className="clocks-line" d="M-7 4h0m7-4h0m7 5h0" stroke="#cf9330" strokeWidth={2.5} />
+      <Stroke d="M-7 4h0m7-4h0m7 5h0" color="#cf9330" width={2.5} />
     </>
   ),
   Curry: (
     <>
       <path d="M-16 0a16 9 0 0 1 32 0z" fill="#ec9a35" />
       <path d="M-18 0h36q-1 11-10 14v2H-8v-2q-9-3-10-14z" fill="#c75a45" />
-      <path className="clocks-line" d="M-4-10q-3-3 0-7m8 7q-3-3 0-7" stroke="#b9b2a4" strokeWidth={2} />
+      <Stroke d="M-4-10q-3-3 0-7m8 7q-3-3 0-7" color="#b9b2a4" width={2} />
     </>
   ),
 }
@@ -38,7 +39,7 @@ export function dishSeal(dish: string, r: number): ReactNode {
   return (
     Object.hasOwn(PICTURES, dish) && (
       <g transform={`scale(${r / 25})`}>
-        <circle className="clocks-shade" r={26.5} />
+        <circle fill="var(--scene-shade)" r={26.5} />
         <circle r={25} fill="#fffaf0" />
         {PICTURES[dish]}
       </g>

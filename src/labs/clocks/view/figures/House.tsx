@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Micros } from '../../../../kit/index.ts'
-import { hueColor, Label, textWidth } from '../../../../ui/index.ts'
+import { hueColor, Plate, type Point, textWidth } from '../../../../ui/index.ts'
 import type { Dial } from '../../view-model/view-types.ts'
 import { Cottage, Tower, TownHouse } from './Buildings.tsx'
 import { errorText, isOff, timeOfDay } from '../../view-model/times.ts'
@@ -32,66 +32,39 @@ interface HouseProps {
 export function House({ build, hue, at, ahead, dial, size, face, reading = timeOfDay(at + ahead, dial) }: HouseProps) {
   const { Building, clock, r, plate, tag, figure } = BUILDS[build]
   const color = hueColor(hue)
+  const digits = Math.max(size, figure - (dial.isSlow ? 0 : 3))
+  const below = reading === null ? tag + 12 : tag
   return (
     <>
       <Building color={color} />
       <g transform={`translate(0 ${clock})`}>
         {face || (
           <>
-            <circle className="clocks-trim clocks-building" r={r * 1.07} />
+            <circle fill="var(--trim)" r={r * 1.07} />
             <Watch r={r} now={at} ahead={ahead} color={color} isSlow={dial.isSlow} />
           </>
         )}
       </g>
-      {reading !== null && (
-        <Plate
-          y={plate}
-          text={reading}
-          size={Math.max(size, figure - (dial.isSlow ? 0 : 3))}
-          fill="#2a3142"
-          ink="#fffaf0"
-        />
-      )}
+      {reading !== null && <Sign y={plate} text={reading} size={digits} fill="#2a3142" ink="#fffaf0" />}
       {isOff(ahead, dial) && !face && (
-        <Plate
-          y={reading === null ? tag + 12 : tag}
-          text={errorText(ahead, dial)}
-          size={size}
-          fill="#ffd45e"
-          ink="#3d2c00"
-        />
+        <Sign y={below} text={errorText(ahead, dial)} size={size} fill="#ffd45e" ink="#3d2c00" />
       )}
     </>
   )
 }
 
-function Plate({ y, text, size, fill, ink }: { y: number; text: string; size: number; fill: string; ink: string }) {
-  const half = textWidth(text.replaceAll('1', '0'), size, 700) / 2 + size * 0.5
+function Sign({ y, text, size, fill, ink }: { y: number; text: string; size: number; fill: string; ink: string }) {
+  const width = textWidth(text.replaceAll('1', '0'), size, 700) + size
   return (
-    <g transform={`translate(0 ${y})`}>
-      <rect x={-half} y={-size * 0.76} width={2 * half} height={size * 1.52} rx={size * 0.3} fill={fill} />
-      <Label text={text} weight={700} className="tabular" size={size} color={ink} />
+    <g className="tabular">
+      <Plate {...{ y, text, size, width, fill }} height={size * 1.52} rx={size * 0.3} weight={700} color={ink} />
     </g>
   )
 }
 
 /** A name, and why its owner cannot be reached. */
-export function Name(props: {
-  x?: number
-  y: number
-  name: string
-  trouble: string | null
-  hue: number
-  size: number
-}) {
-  const { x = 0, y, name, trouble, hue, size } = props
-  return (
-    <Words
-      text={trouble === null ? name : `${name}, ${trouble}`}
-      {...{ x, size }}
-      y={y - size / 3}
-      weight={700}
-      color={trouble === null ? hueColor(hue) : 'var(--fault)'}
-    />
-  )
+export function Name(props: Partial<Point> & { name: string; trouble: string | null; hue: number; size: number }) {
+  const { x = 0, y = 0, name, trouble, hue, size } = props
+  const [text, color] = trouble === null ? [name, hueColor(hue)] : [`${name}, ${trouble}`, 'var(--fault)']
+  return <Words {...{ text, x, size, color }} y={y - size / 3} weight={700} />
 }

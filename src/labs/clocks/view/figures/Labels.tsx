@@ -12,12 +12,6 @@ export const LabelSize = createContext(14)
 /** A label that is never smaller than `LabelSize`. It is bold, or `isDim`. */
 export function Words({ isDim, size = 0, ...label }: ComponentProps<typeof Label> & { isDim?: boolean }) {
   const least = use(LabelSize)
-  return (
-    <Label
-      {...(isDim ? { color: 'var(--dim)' } : { weight: 650 })}
-      {...label}
-      size={Math.max(size, least)}
-      least={least}
-    />
-  )
+  const look = isDim ? { color: 'var(--dim)' } : { weight: 650 }
+  return <Label {...look} {...label} size={Math.max(size, least)} least={least} />
 }

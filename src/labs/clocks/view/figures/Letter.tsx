@@ -25,27 +25,16 @@ export function Letter({ x = 0, y = 0, text, note, color, size, seal, isPale, ..
   const r = size * 0.28
   const line = height - size * (note === undefined ? 0.65 : 2)
   const tip = `L${r} ${flap - 2}q${-r} 3 ${-2 * r} 0L${-half} ${r}`
+  const lid = `M${-half} ${r}q0 ${-r} ${r} ${-r}H${half - r}q${r} 0 ${r} ${r}${tip}z`
+  const words = { y: line - size / 3, size, weight: 700, color: isPale ? 'var(--dim)' : undefined }
   return (
     <g transform={`translate(${x.toFixed(1)} ${(y - height / 2).toFixed(1)})`} pointerEvents="none">
-      <rect className="clocks-shade" x={3 - half} y={5} {...{ width, height }} rx={r} />
-      <rect className="clocks-paper" x={-half} {...{ width, height }} rx={r} />
-      <path className="clocks-shade" d={`M${half} ${r + 5}L0 ${flap + 5}L${-half} ${r + 5}V${r}H${half}z`} />
-      <path
-        d={`M${-half} ${r}q0 ${-r} ${r} ${-r}H${half - r}q${r} 0 ${r} ${r}${tip}z`}
-        fill={color}
-        opacity={isPale ? 0.4 : 1}
-      />
-      <Label text={text} y={line - size / 3} size={size} weight={700} color={isPale ? 'var(--dim)' : undefined} />
-      {note !== undefined && (
-        <Label
-          text={note}
-          y={line + size * 1.3 - size / 3}
-          weight={700}
-          className="tabular"
-          size={size}
-          color={isPale ? 'var(--dim)' : color}
-        />
-      )}
+      <rect fill="var(--scene-shade)" x={3 - half} y={5} {...{ width, height }} rx={r} />
+      <rect fill="var(--paper)" x={-half} {...{ width, height }} rx={r} />
+      <path fill="var(--scene-shade)" d={`M${half} ${r + 5}L0 ${flap + 5}L${-half} ${r + 5}V${r}H${half}z`} />
+      <path d={lid} fill={color} opacity={isPale ? 0.4 : 1} />
+      <Label {...words} text={text} />
+      <Label {...words} text={note ?? ''} y={words.y + size * 1.3} className="tabular" color={words.color ?? color} />
       {seal && <g transform={`translate(0 ${flap - size * 0.1})`}>{seal}</g>}
     </g>
   )

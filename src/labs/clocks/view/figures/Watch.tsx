@@ -41,7 +41,7 @@ export function Watch({ r, now, ahead, color, isSlow = false }: WatchProps) {
 const Case = memo(function Case({ color }: { color: string }) {
   return (
     <>
-      <circle className="clocks-shade" cx={3} cy={6} r={108} />
+      <circle fill="var(--scene-shade)" cx={3} cy={6} r={108} />
       <circle r={108} fill={color} />
       <circle r={97} fill="#e9bd5d" />
       <path d="M68.6-68.6A97 97 0 0 1-68.6 68.6z" fill="#cf9c3c" />
@@ -52,7 +52,8 @@ const Case = memo(function Case({ color }: { color: string }) {
 
 const ticks = (count: number, width: number, length: number) => (
   <circle
-    className="clocks-ticks"
+    fill="none"
+    stroke="#5d6473"
     r={83 - length / 2}
     strokeWidth={length}
     pathLength={count}

@@ -42,3 +42,6 @@ export function gapAt(at: Point, processes: readonly Standing[]): Gap[] {
 /** The same on the ground between two houses. */
 export const streetGap = ({ width, ground, narrow }: Street, processes: readonly Standing[]): Gap[] =>
   gapAt({ x: width / 2, y: narrow ? ground - 200 : ground + 34 }, processes)
+
+/** What the scenes of this lab have in common. They draw their letters themselves. */
+export const OWN_MAIL = { className: 'clocks-stage', message: () => null, island: 'none', least: leastStreet } as const

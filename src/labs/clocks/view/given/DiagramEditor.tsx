@@ -1,5 +1,15 @@
+import { range } from 'd3'
 import { useRef } from 'react'
-import { Arrow, clamp, Label, type Point, type StartPictureProps, useDrag, useSize } from '../../../../ui/index.ts'
+import {
+  Arrow,
+  boxAround,
+  clamp,
+  Label,
+  type Point,
+  type StartPictureProps,
+  useDrag,
+  useSize,
+} from '../../../../ui/index.ts'
 import { type GivenDiagram, placedEvents } from '../../protocol/diagram.ts'
 import { diagramFields, MAX_LANES } from '../../scripting/start/rows.ts'
 import { cycleOf, stampedEvents } from '../../scripting/start/stamps.ts'
@@ -26,6 +36,7 @@ export function DiagramEditor({ state, onChange }: StartPictureProps<GivenDiagra
     slot: clamp(Math.ceil((x - NAMES) / step), 1, slots),
     lane: clamp(Math.floor(y / PITCH), 0, names.length - 1),
   })
+  const onStep = (cell: Cell, by: number) => onChange(diagramFields(stepped(state, cell, by)))
   const drag = useDrag<Cell>(root, {
     pick(target) {
       const { lane, slot } = (target as SVGElement).dataset
@@ -50,25 +61,18 @@ export function DiagramEditor({ state, onChange }: StartPictureProps<GivenDiagra
             >
               <Label text={name} x={0} y={at(0, lane).y} anchor="start" width={NAMES - 4} weight={700} />
               <Lifeline {...{ grid, lane }} />
-              {Array.from({ length: slots }, (_, i) => (
+              {range(1, slots + 1).map((slot) => (
                 <rect
-                  key={i}
+                  key={slot}
                   data-lane={lane}
-                  data-slot={i + 1}
-                  x={NAMES + i * step}
-                  y={at(0, lane).y - 22}
-                  width={step}
-                  height={44}
+                  data-slot={slot}
+                  {...boxAround(at(slot, lane), step / 2, 22)}
                   fill="transparent"
                 />
               ))}
             </g>
           ))}
-          <Drawn
-            diagram={state}
-            grid={grid}
-            onStep={isDrawable ? (cell, by) => onChange(diagramFields(stepped(state, cell, by))) : undefined}
-          />
+          <Drawn diagram={state} grid={grid} onStep={isDrawable ? onStep : undefined} />
           {drag !== null && <Arrow from={drag.from} to={drag.to} color="var(--accent)" />}
         </svg>
       </div>
@@ -97,6 +101,7 @@ function Drawn({ diagram, grid, onStep }: DrawnProps) {
         .toSorted((a, b) => a.lane - b.lane || a.name.localeCompare(b.name))
         .map((event) => {
           const { x, y } = grid.at(event.slot, event.lane)
+          const color = cycle?.includes(event.name) ? 'var(--bad)' : 'var(--teal)'
           const stamp = `${stamps[all.indexOf(event)]?.lamport ?? ''}`
           return (
             <g
@@ -115,11 +120,7 @@ function Drawn({ diagram, grid, onStep }: DrawnProps) {
                 onStep?.(event, by)
               }}
             >
-              <EventDot
-                {...{ grid, event, all }}
-                stamp={stamp}
-                color={cycle?.includes(event.name) ? 'var(--bad)' : 'var(--teal)'}
-              />
+              <EventDot {...{ grid, event, all, stamp, color }} />
             </g>
           )
         })}

@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback, useEffect } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import {
   between,
   Card,
@@ -9,20 +9,20 @@ import {
   Mark,
   Marks,
   Person,
-  type Room,
   Scene,
   Server,
   StagePart,
   StatusBadge,
   Tag,
   useInputs,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import { type GivenDiagram, laneId } from '../../protocol/diagram.ts'
 import { givenClock, receiveSum, type ShownEvent, shownEvents } from '../../view-model/given.ts'
 import { eventsOf, idOf, type Order, readingOf, relationsTo } from '../../view-model/order.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
-import { hidden } from '../../view-model/words.ts'
+import { OWN_MAIL } from '../figures/street.ts'
 import { selectEvent, selectEvents, useSelection } from '../selection.ts'
 import { EventDot, Lifeline, MessageArrow } from './marks.tsx'
 import { Comparison, NoteBoard, ORDERS, Paths, Regions, Sum, TimeArrow, TotalOrder } from './Notes.tsx'
@@ -33,17 +33,10 @@ type Props = LabProps<ClocksView> & { diagram: GivenDiagram }
 /** A given diagram. An event is dashed until its process has done it, and then has the stamp that the process counted. */
 export function GivenStage(props: Props) {
   const { diagram } = props
-  const layout = useCallback((room: Room) => sheetOf(diagram, room), [diagram])
-  const least = useCallback((narrow: boolean) => leastRoom(diagram, narrow), [diagram])
+  const layout = useLayout(sheetOf, diagram)
+  const least = (narrow: boolean) => leastRoom(diagram, narrow)
   return (
-    <Scene
-      {...props}
-      label="A space-time diagram"
-      className="clocks-stage"
-      message={hidden}
-      cuts="none"
-      {...{ layout, least }}
-    >
+    <Scene {...props} {...OWN_MAIL} label="A space-time diagram" cuts="none" {...{ layout, least }}>
       {(sheet, { width, height }) => (
         <>
           <Card x={1} y={1} width={width - 2} height={height - 2} rx={20} />
@@ -70,7 +63,7 @@ function Processes({ diagram, view, sheet }: Props & { sheet: GivenSheet }) {
         <Lifeline grid={sheet} lane={lane} color={hueColor(laneHue(lane))} />
         <Server id={id} label={`${name}, ${status}`}>
           {hue !== undefined && (
-            <Person x={-33} y={sheet.figure / 2} size={sheet.figure} {...{ hue, who }} facing="right" mood="calm" />
+            <Person x={-33} y={sheet.figure / 2} size={sheet.figure} {...{ hue, who }} facing="right" />
           )}
           <Label text={name} x={hue === undefined ? 0 : 22} size={20} width={width} weight={700} />
           <StatusBadge x={width / 2} y={-14} r={9} />
@@ -170,28 +163,17 @@ function Messages({
   all,
   sheet,
   stampOf,
-}: {
-  all: readonly ShownEvent[]
-  sheet: GivenSheet
-  stampOf(event: ShownEvent): string
-}) {
+}: Pick<FooterProps, 'all' | 'sheet'> & { stampOf(event: ShownEvent): string }) {
   return all.map((to) => {
     const from = all.find(({ name }) => name === to.from)
     if (from === undefined) return null
     const stamp = to.done ? '' : stampOf(from)
-    const place = between(
-      sheet.at(from.slot, from.lane),
-      sheet.at(to.slot, to.lane),
-      1 - 0.5 / Math.abs(to.lane - from.lane),
-    )
+    const share = 1 - 0.5 / Math.abs(to.lane - from.lane)
+    const place = between(sheet.at(from.slot, from.lane), sheet.at(to.slot, to.lane), share)
+    const color = from.done ? 'var(--ink)' : 'var(--dim)'
     return (
       <g key={to.name} aria-hidden="true">
-        <MessageArrow
-          grid={sheet}
-          {...{ from, to, all }}
-          dashed={!to.done}
-          color={from.done ? 'var(--ink)' : 'var(--dim)'}
-        />
+        <MessageArrow grid={sheet} {...{ from, to, all, color }} dashed={!to.done} />
         {stamp !== '' && <Tag {...place} text={stamp} size={sheet.size - 3} color="var(--ink)" ink="var(--panel)" />}
       </g>
     )

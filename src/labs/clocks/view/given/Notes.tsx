@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Arrow, hueColor, Label, middleOf, pathThrough, Tag, tagWidth } from '../../../../ui/index.ts'
+import { Arrow, hueColor, inset, Label, middleOf, pathThrough, Stroke, Tag, tagWidth } from '../../../../ui/index.ts'
 import type { ShownEvent } from '../../view-model/given.ts'
 import type { Order } from '../../view-model/order.ts'
 import { Board } from '../figures/Board.tsx'
@@ -23,7 +23,7 @@ const Note = ({ sheet: { notes, noteSize, noteLines }, text }: { sheet: GivenShe
 
 /** The blackboard below the diagram. Its children keep the sheet's coordinates. */
 export function NoteBoard({ sheet: { notes }, children }: { sheet: GivenSheet; children: ReactNode }) {
-  const box = { x: notes.x - 5, y: notes.y - 5, width: notes.width + 10, height: notes.height + 10 }
+  const box = inset(notes, -5)
   return (
     <Board box={box} legs={0}>
       <g transform={`translate(${-box.x} ${-box.y})`}>{children}</g>
@@ -64,16 +64,7 @@ export function Paths({ sheet, all, first, orderOf }: RegionsProps) {
         .filter((from) => from.name === to.from || (from.lane === to.lane && from.number + 1 === to.number))
         .map((from) => pathThrough([from, to].map(({ slot, lane }) => sheet.at(slot, lane)))),
     )
-    return (
-      <path
-        key={order}
-        className="clocks-line"
-        d={steps.join('')}
-        stroke={color}
-        strokeWidth={sheet.size}
-        opacity={0.35}
-      />
-    )
+    return <Stroke key={order} d={steps.join('')} color={color} width={sheet.size} opacity={0.35} />
   })
 }
 
@@ -82,19 +73,11 @@ export function Regions(props: RegionsProps) {
   const { sheet, all, first, orderOf } = props
   const { x, y } = middleOf(sheet.notes)
   const width = Math.min(320, sheet.notes.width / 3)
+  const look = { y, width, size: sheet.noteSize, lines: sheet.noteLines, weight: 650 }
   return ORDERS.map(({ order, words, color }, i) => {
     const names = all.filter((event) => orderOf(event) === order).map(({ name }) => name)
     const text = [names.join(', ') || 'none', `${names.length} events`].map((list) => `${words} ${first.name}\n${list}`)
-    return (
-      <Label
-        key={order}
-        {...{ text, y, width, color }}
-        x={x + (i - 1) * width}
-        size={sheet.noteSize}
-        lines={sheet.noteLines}
-        weight={650}
-      />
-    )
+    return <Label key={order} {...look} {...{ text, color }} x={x + (i - 1) * width} />
   })
 }
 
@@ -132,18 +115,13 @@ export function TotalOrder({ sheet, all }: NoteProps) {
   const lists = [texts, ordered.map(({ name }) => name)]
   if (spare < 0) return <Note sheet={sheet} text={lists.map((list) => `Lamport’s total order\n${list.join(', ')}`)} />
   const left = notes.x + spare / 2
+  const xOf = (place: number) => left + title + (place + 0.5) * pitch
   const { y } = middleOf(notes)
   return (
     <>
       <Label text="Lamport’s total order" x={left + title / 2} {...{ y, size }} weight={600} />
       {ordered.map(({ name, lane }, i) => (
-        <Tag
-          key={name}
-          text={texts[i] ?? ''}
-          x={left + title + (i + 0.5) * pitch}
-          {...{ y, size }}
-          color={hueColor(laneHue(lane))}
-        />
+        <Tag key={name} text={texts[i] ?? ''} x={xOf(i)} {...{ y, size }} color={hueColor(laneHue(lane))} />
       ))}
     </>
   )

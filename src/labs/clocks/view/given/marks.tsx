@@ -2,15 +2,9 @@ import { Arrow, bent, between, distance, hueColor, type Point, Tag, tagWidth, te
 import type { PlacedEvent } from '../../protocol/diagram.ts'
 import { type Grid, laneHue } from './sheet.ts'
 
-export const Lifeline = ({
-  grid,
-  lane,
-  color = 'var(--line-strong)',
-}: {
-  grid: Grid
-  lane: number
-  color?: string
-}) => <Arrow from={grid.at(0.5, lane)} to={grid.at(grid.slots + 0.5, lane)} color={color} />
+export function Lifeline({ grid, lane, color = 'var(--line-strong)' }: { grid: Grid; lane: number; color?: string }) {
+  return <Arrow from={grid.at(0.5, lane)} to={grid.at(grid.slots + 0.5, lane)} color={color} />
+}
 
 type StampTextProps = Point & { text: string; size: number; anchor?: 'start' | 'middle' }
 

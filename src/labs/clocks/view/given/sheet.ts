@@ -64,7 +64,7 @@ export function leastRoom(diagram: GivenDiagram, narrow: boolean): Size {
 }
 
 /** Time runs to the right, or downwards on a narrow stage. */
-export const sheetOf = (diagram: GivenDiagram, room: Room): GivenSheet => (room.narrow ? upright : level)(diagram, room)
+export const sheetOf = (room: Room, diagram: GivenDiagram): GivenSheet => (room.narrow ? upright : level)(diagram, room)
 
 function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
   const slots = slotsOf(diagram)

@@ -1,5 +1,5 @@
 import { type Flying, type Micros, SECOND } from '../../../../kit/index.ts'
-import { Arrow, between, clamp, pathThrough, type Point } from '../../../../ui/index.ts'
+import { Arrow, between, clamp, pathThrough, type Point, Stroke } from '../../../../ui/index.ts'
 import type { Dial, Readings } from '../../view-model/view-types.ts'
 
 import { Letter } from '../figures/Letter.tsx'
@@ -35,34 +35,16 @@ export function Exchange(props: ExchangeProps) {
   const end = { x: start.x, y: box.y + box.height }
   const share = flight && Math.min(1, (at - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt))
   const isFooled = trueAt.length > 3 && Math.abs(tripsOf(readings).error) > legs.whole / 12
+  const answer = timeOfDay(shown[2] ?? 0, dial)
   const ways = [
     { from: start, to: turn, color: FRIEND, text: look.question, rest: 0.44 },
-    {
-      from: { ...turn, y: turn.y + gap * 0.55 },
-      to: end,
-      color: SERVER,
-      text: timeOfDay(shown[2] ?? 0, dial),
-      rest: 0.56,
-    },
+    { from: { ...turn, y: turn.y + gap * 0.55 }, to: end, color: SERVER, text: answer, rest: 0.56 },
   ]
   return (
     <>
-      {isFooled && (
-        <path
-          d={`M${start.x} ${box.y + box.height / 2}H${turn.x}`}
-          stroke="var(--pink)"
-          strokeWidth={2}
-          strokeDasharray="6 7"
-        />
-      )}
+      {isFooled && <Stroke d={`M${start.x} ${box.y + box.height / 2}H${turn.x}`} color="var(--pink)" dash="4 9" />}
       {ways.slice(0, trueAt.length > 2 ? 2 : 1).map((way, i) => (
-        <Way
-          key={way.color}
-          {...way}
-          {...{ look, share }}
-          size={way.text === '' ? 7 : size}
-          isHere={trueAt.length > 2 * i + 1}
-        />
+        <Way key={way.color} {...way} {...{ look, share, size }} isHere={trueAt.length > 2 * i + 1} />
       ))}
       <Tapes {...props} isFooled={isFooled} />
     </>
@@ -83,27 +65,16 @@ interface WayProps {
 }
 
 function Way({ from, to, share, rest, color, text, isHere, look, size }: WayProps) {
-  const { width } = look.arrow
   const head = between(from, to, isHere ? 1 : (share ?? 0))
   const { x, y } = between(from, to, isHere ? rest : clamp(share ?? 0, rest - 0.22, rest))
+  const transform = `translate(${x}px, ${y}px)`
   return (
     <>
-      <path
-        className="clocks-line"
-        d={pathThrough([from, to])}
-        stroke={color}
-        strokeWidth={width}
-        strokeDasharray="0 12"
-        opacity={0.4}
-      />
+      <Stroke d={pathThrough([from, to])} color={color} width={look.arrow.width} dash="0 12" opacity={0.4} />
       {(isHere || (share ?? 0) > 0.05) && <Arrow {...look.arrow} {...{ from, color }} to={head} />}
       {(isHere || share !== undefined) && (
-        <g
-          className="clocks-glides"
-          style={{ transform: `translate(${x}px, ${y}px)` }}
-          data-flying={!isHere || undefined}
-        >
-          <Letter {...{ text, color, size }} />
+        <g className={isHere ? 'clocks-glides' : undefined} style={{ transform }} data-flying={!isHere || undefined}>
+          <Letter {...{ text, color }} size={text === '' ? 7 : size} />
         </g>
       )}
     </>

@@ -49,19 +49,11 @@ export function Intervals({ estimate, name, ...rest }: IntervalsProps) {
 /** The intervals on the stage's board, with their verdict below a wide one. */
 export function IntervalsBoard(props: { estimate: Estimate; name: string; board: Box; size: number }) {
   const { estimate, name, board, size } = props
-  const isWide = board.width > 448
+  const below = { x: board.width / 2, y: board.height + 28 }
   return (
     <>
       <Intervals {...{ estimate, name }} box={inset({ ...board, x: 0, y: 0 }, 24, 12)} size={size} />
-      {isWide && (
-        <Label
-          text={verdictOn(estimate, name)}
-          x={board.width / 2}
-          y={board.height + 28}
-          size={size}
-          color="var(--outside)"
-        />
-      )}
+      {board.width > 448 && <Label text={verdictOn(estimate, name)} {...below} size={size} color="var(--outside)" />}
     </>
   )
 }

@@ -1,12 +1,11 @@
-import { useCallback } from 'react'
 import { capitalize, timerOf } from '../../../../kit/index.ts'
 import {
   Countdown,
   type LabProps,
+  type Layout,
   Machine,
   Person,
   type Placed as Standing,
-  type Layout,
   type Room,
   Scene,
   Server,
@@ -14,18 +13,19 @@ import {
   StagePart,
   StatusBadge,
   useIsFreePlay,
+  useLayout,
 } from '../../../../ui/index.ts'
 import { aheadText } from '../../narration/labels.ts'
 import type { ClocksView, FriendView, TimeServerView } from '../../view-model/view-types.ts'
 import { Board } from '../figures/Board.tsx'
 import { House, Name } from '../figures/House.tsx'
-import { leastStreet, streetGap, streetIn } from '../figures/street.ts'
+import { leastStreet, OWN_MAIL, streetGap, streetIn } from '../figures/street.ts'
 import { isOff } from '../../view-model/times.ts'
 import { Town } from '../figures/Town.tsx'
 import { useNow } from '../figures/use-now.ts'
 import { Watch } from '../figures/Watch.tsx'
 import { chosenFriend } from '../FriendChoice.tsx'
-import { describeFriend, hidden, troubleOf } from '../../view-model/words.ts'
+import { describeFriend, troubleOf } from '../../view-model/words.ts'
 import { Drift } from './Drift.tsx'
 import { Exchange, heightOf, legsOf } from './Exchange.tsx'
 import { disagree, IntervalsBoard } from './Intervals.tsx'
@@ -52,40 +52,22 @@ export function NtpStage(given: LabProps<ClocksView>) {
   const { view, selected } = props
   const friend = chosenFriend(props)
   const server = view.timeServers.find(({ id }) => id === selected) ?? view.timeServers[0]
-  const left = friend.id
-  const right = server?.id
   const others = view.friends.length - 1 + Math.max(0, view.timeServers.length - 1)
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) => layoutOf(room, all, [left, right]),
-    [left, right],
-  )
-  const least = useCallback(
-    (narrow: boolean) => ({
-      ...leastStreet(narrow),
-      height: leastStreet(narrow).height + rowsOf(others, lookOf(narrow)),
-    }),
-    [others],
-  )
+  const layout = useLayout(layoutOf, [friend.id, server?.id])
+  const least = (narrow: boolean) => {
+    const street = leastStreet(narrow)
+    return { ...street, height: street.height + rowsOf(others, lookOf(narrow)) }
+  }
   return (
-    <Scene
-      {...props}
-      label="Clocks and time servers"
-      className="clocks-stage"
-      message={hidden}
-      island="none"
-      {...{ layout, least }}
-      under={(street) => <Town street={street} sky="evening" />}
-    >
+    <Scene {...props} {...OWN_MAIL} label="Clocks and time servers" {...{ layout, least }} under={town}>
       {(street) => <Picture {...props} {...{ street, friend, server }} />}
     </Scene>
   )
 }
 
-function layoutOf(
-  room: Room,
-  processes: readonly Standing[],
-  housed: readonly (string | undefined)[],
-): Street & Layout {
+const town = (street: Street & Layout) => <Town street={street} sky="evening" />
+
+function layoutOf(room: Room, housed: (string | undefined)[], processes: readonly Standing[]): Street & Layout {
   const { width } = room
   const look = lookOf(room.narrow)
   const others = processes.filter(({ id, beside }) => beside === null && !housed.includes(id))
@@ -101,18 +83,16 @@ function layoutOf(
     const y = top + (Math.floor(i / columns) + 0.5) * row
     spots.set(id, { x, y, width: cell - 12, height: row - 14 })
   }
-  return {
-    ...street,
-    look,
-    spots,
-    gaps: others.length > 0 ? [] : streetGap({ ...street, ground: street.ground + (room.narrow ? 0 : 6) }, processes),
-  }
+  const ground = street.ground + (room.narrow ? 0 : 6)
+  return { ...street, look, spots, gaps: others.length > 0 ? [] : streetGap({ ...street, ground }, processes) }
 }
 
 function Picture(given: Omit<Props, 'size'>) {
   const { view, world, at, street, friend, server } = given
   const { look } = street
   const props = { ...given, size: useLabelSize(given.scale) }
+  // The time server stands in the archway of its tower.
+  const keeper = { ...look.server, y: 2 - look.server.size / 2 }
   return (
     <LabelSize value={props.size}>
       <Middle {...props} />
@@ -121,26 +101,23 @@ function Picture(given: Omit<Props, 'size'>) {
         <Drift box={street.middle} name={capitalize(friend.id)} at={at} ahead={friend.ahead} />
       </StagePart>
       {[...view.friends, ...view.timeServers].map((owner: Owner) => {
-        const { id, status, ahead } = owner
+        const { id, ahead } = owner
         const isFriend = 'notes' in owner
         const hue = isFriend ? 1 : 3
         const trouble = troubleOf(owner, world)
         const name = isFriend ? capitalize(id) : view.timeServers.length === 1 ? 'Time server' : id
+        const label = isFriend ? describeFriend(owner, world) : `${id}, time server, ${aheadText(ahead)}`
+        const { build } = isFriend ? look.friend : look.server
         return (
-          <Server
-            key={id}
-            id={id}
-            label={isFriend ? describeFriend(owner, world) : `${id}, time server, ${aheadText(ahead)}`}
-          >
+          <Server key={id} id={id} label={label}>
             {owner === friend || owner === server ? (
               <g transform={`translate(0 ${street.houses[0].height / 2})`}>
-                <House
-                  build={isFriend ? look.friend.build : look.server.build}
-                  {...{ at, ahead, hue }}
-                  size={props.size}
-                  dial={view.dial}
-                />
-                {isFriend ? <Asker {...props} /> : <Keeper {...{ status, look }} size={props.size} />}
+                <House {...{ build, at, ahead, hue }} size={props.size} dial={view.dial} />
+                {isFriend ? (
+                  <Asker {...props} />
+                ) : (
+                  <Machine {...keeper} color={SERVER} fontSize={Math.max(22, props.size)} face="happy" />
+                )}
                 <Name {...look.name} x={isFriend ? look.name.x : 0} {...{ name, trouble, hue }} />
               </g>
             ) : (
@@ -173,34 +150,9 @@ function exchangeOf({ friend, server }: Props) {
 function Asker(props: Props) {
   const { friend, street, view } = props
   const { done } = exchangeOf(props)
-  return (
-    <Person
-      x={street.look.friend.x}
-      y={4}
-      size={street.look.friend.size}
-      hue={friend.status === 'up' ? 1 : null}
-      who={friend.id}
-      facing="right"
-      mood={done === undefined ? 'calm' : isOff(friend.ahead, view.dial) ? 'worried' : 'happy'}
-    />
-  )
-}
-
-/** The time server, in the archway of its tower. */
-function Keeper({ status, look, size }: Pick<Owner, 'status'> & { look: Look; size: number }) {
-  const height = look.server.size
-  return (
-    <g transform={`translate(${look.server.x} ${2 - height / 2})`}>
-      <Machine
-        size={height}
-        color={SERVER}
-        text={look.server.text}
-        fontSize={Math.max(22, size)}
-        face="happy"
-        status={status}
-      />
-    </g>
-  )
+  const { x, size } = street.look.friend
+  const mood = done === undefined ? 'calm' : isOff(friend.ahead, view.dial) ? 'worried' : 'happy'
+  return <Person {...{ x, size, mood }} y={4} hue={friend.status === 'up' ? 1 : null} who={friend.id} facing="right" />
 }
 
 function SmallClock(props: Props & { owner: Owner; name: string; trouble: string | null }) {

@@ -1,6 +1,7 @@
 import { capitalize, type Micros, SECOND } from '../../../../kit/index.ts'
 import {
   Card,
+  DiagramStage,
   inset,
   Label,
   type LabProps,
@@ -8,13 +9,11 @@ import {
   Outdoors,
   Person,
   type Room,
-  Scene,
   TimeLanes,
   type TimeSpan,
   useShows,
 } from '../../../../ui/index.ts'
 import type { ClocksView, ExchangeView } from '../../view-model/view-types.ts'
-import { hidden } from '../../view-model/words.ts'
 import { Board } from '../figures/Board.tsx'
 import { millis } from '../../view-model/times.ts'
 import { chosenFriend } from '../FriendChoice.tsx'
@@ -34,8 +33,10 @@ function layoutOf({ width, height, narrow }: Room) {
     narrow
       ? { x: all / 2, y: 4 + (tall - 8) * share, width: all - 16 }
       : { x: all * share, y: tall / 2, width: all * 0.48 }
-  return { spots: new Map(), size, board, sum, card: { ...board, y: 6, height: board.y - 20 } }
+  return { size, board, sum, card: { ...board, y: 6, height: board.y - 20 } }
 }
+
+const least = (narrow: boolean) => ({ width: narrow ? 320 : 700, height: 280 })
 
 interface PartProps {
   layout: ReturnType<typeof layoutOf>
@@ -52,25 +53,19 @@ export function StampsStage(props: LabProps<ClocksView>) {
   const done = friend.asking.length === 0 ? friend.exchanges[0] : undefined
   const { trueAt = [], shown = [] } = friend.asking[0] ?? done ?? {}
   return (
-    <Scene
-      {...props}
-      label="The four timestamps of an exchange"
-      className="clocks-stage"
-      layout={layoutOf}
-      message={hidden}
-      cuts="none"
-      under={({ board }, { width, height }) => (
-        <Outdoors {...{ width, height }} horizon={board.y - 8} hills={0} sky="evening" ground="sand" />
-      )}
-    >
-      {(layout) => (
-        <>
-          <Card {...layout.card} rx={14} />
-          <Trip {...{ layout, unit, number, done, trueAt, shown }} who={friend.id} now={props.at} />
-          {done && <Sums {...{ layout, done, number, unit }} />}
-        </>
-      )}
-    </Scene>
+    <DiagramStage of={props} label="The four timestamps of an exchange" className="clocks-stage" least={least}>
+      {(room) => {
+        const layout = layoutOf(room)
+        return (
+          <>
+            <Outdoors {...room} horizon={layout.board.y - 8} hills={0} sky="evening" ground="sand" />
+            <Card {...layout.card} rx={14} />
+            <Trip {...{ layout, unit, number, done, trueAt, shown }} who={friend.id} now={props.at} />
+            {done && <Sums {...{ layout, done, number, unit }} />}
+          </>
+        )
+      }}
+    </DiagramStage>
   )
 }
 
@@ -97,6 +92,7 @@ function Trip({ layout, unit, number, done, trueAt, shown, who, now }: TripProps
   const stamps = (color: string, ...which: number[]) =>
     which.map((i) => i < trueAt.length && { at: trueAt[i] ?? 0, color, text: `t${i} = ${number(shown[i] ?? 0)}` })
   const sum = offset ? number(t3 + offset.offset) : ''
+  const terms = offset ? `${number(t2)} + ${number(offset.delay / 2)}` : ''
   const margin = (last - first) / 14
   return (
     <TimeLanes
@@ -112,19 +108,12 @@ function Trip({ layout, unit, number, done, trueAt, shown, who, now }: TripProps
           spans: [hasDelay && waitOf(asked, answered, SERVER, `held ${number(t2 - t1)} ${unit}`)],
           marks: [
             ...stamps(SERVER, 1, 2),
-            offset && {
-              at: last,
-              color: SERVER,
-              data: OFFSET,
-              text: [`${number(t2)} + ${number(offset.delay / 2)} = ${sum}`, sum],
-            },
+            offset && { at: last, color: SERVER, data: OFFSET, text: [`${terms} = ${sum}`, sum] },
           ],
         },
         {
           id: 'friend',
-          figure: (size) => (
-            <Person x={0} y={size * 0.6} size={size * 1.3} hue={1} who={who} facing="right" mood="calm" />
-          ),
+          figure: (size) => <Person x={0} y={size * 0.6} size={size * 1.3} hue={1} who={who} facing="right" />,
           spans: [hasDelay && waitOf(first, last, FRIEND, `${capitalize(who)} waited ${number(t3 - t0)} ${unit}`)],
           marks: stamps(FRIEND, 0, 3),
         },

@@ -1,5 +1,4 @@
 import { max, scaleLinear } from 'd3'
-import { useCallback } from 'react'
 import { capitalize, type Micros, ms } from '../../../../kit/index.ts'
 import {
   type Box,
@@ -14,6 +13,7 @@ import {
   Scene,
   Server,
   StatusBadge,
+  useLayout,
   Wire,
 } from '../../../../ui/index.ts'
 import { aheadText } from '../../narration/labels.ts'
@@ -35,36 +35,27 @@ export function StrataStage(props: LabProps<ClocksView>) {
   const isChain = isChained(props.world.config as ClocksConfig)
   const timeServers = isChain ? props.view.timeServers : asMeasured(props.view)
   const owners = [...timeServers, ...friends]
-  const order = owners.map(({ id }) => id).join(' ')
+  const ids = owners.map(({ id }) => id)
   const strata = timeServers.length
-  const layout = useCallback((room: Room) => layoutOf(room, order.split(' '), strata), [order, strata])
-  const count = owners.length
-  const least = useCallback(
-    (narrow: boolean) => ({ width: lookOf(narrow).strata.least, height: 60 + 58 * count }),
-    [count],
-  )
+  const layout = useLayout(layoutOf, ids, strata)
+  const least = (narrow: boolean) => ({ width: lookOf(narrow).strata.least, height: 60 + 58 * ids.length })
   const half = halfAxisOf(owners)
-  const wires = (_: ReturnType<typeof layoutOf>, room: Room) => (
-    <Backdrop room={room} chain={isChain ? owners.map(({ id }) => id) : []} strata={strata} />
+  const overlap = isChain ? null : overlapOf(timeServers, friends[0]?.estimate)
+  const under = (_: Laid, room: Room) => (
+    <>
+      <Outdoors {...room} horizon={room.height - 14} hills={0} sky="evening" ground="sand" />
+      {isChain &&
+        ids.slice(1).map((id, i) => <Wire key={id} from={ids[Math.min(i, strata - 1)] ?? id} to={id} color={SERVER} />)}
+    </>
   )
   return (
-    <Scene
-      {...props}
-      label="A chain of time servers"
-      className="clocks-stage"
-      {...{ layout, least, message }}
-      under={wires}
-    >
+    <Scene {...props} label="A chain of time servers" className="clocks-stage" {...{ layout, least, message, under }}>
       {(laid) => {
         const { card, step } = laid
         const x = scaleLinear([-half, half], [card.x + 16, card.x + card.width - 16]).clamp(true)
         return (
           <>
-            <Axis
-              {...{ card, x, half }}
-              overlap={isChain ? null : overlapOf(timeServers, friends[0]?.estimate)}
-              rows={strata * step}
-            />
+            <Axis {...{ card, x, half, overlap }} rows={strata * step} />
             {owners.map((owner, i) => (
               <g key={owner.id}>
                 <Clock
@@ -103,25 +94,6 @@ function asMeasured({ timeServers, friends: [friend] }: ClocksView): TimeServerV
   })
 }
 
-function Backdrop({
-  room: { width, height },
-  chain,
-  strata,
-}: {
-  room: Room
-  chain: readonly string[]
-  strata: number
-}) {
-  return (
-    <>
-      <Outdoors {...{ width, height }} horizon={height - 14} hills={0} sky="evening" ground="sand" />
-      {chain.slice(1).map((id, i) => (
-        <Wire key={id} from={chain[Math.min(i, strata - 1)] ?? id} to={id} color={SERVER} />
-      ))}
-    </>
-  )
-}
-
 interface AxisProps {
   half: Micros
   card: Box
@@ -137,6 +109,8 @@ function Axis({ card, x: placeOf, half, overlap, rows }: AxisProps) {
   const side = { y: y + 22, size: 17, color: 'var(--dim)' }
   const low = placeOf(overlap?.low ?? 0)
   const high = placeOf(overlap?.high ?? 0)
+  const beside =
+    high < x + width - 160 ? ({ x: high + 10, anchor: 'start' } as const) : ({ x: high - 10, anchor: 'end' } as const)
   return (
     <>
       <Card {...card} rx={20} />
@@ -145,14 +119,7 @@ function Axis({ card, x: placeOf, half, overlap, rows }: AxisProps) {
       )}
       <path d={`M${placeOf(0)} ${y + 36}V${y + height - 8}`} stroke="var(--ink)" strokeWidth={2} />
       {overlap && width > 600 && (
-        <Label
-          text={`${overlap.count} bars overlap`}
-          x={high < x + width - 160 ? high + 10 : high - 10}
-          anchor={high < x + width - 160 ? 'start' : 'end'}
-          y={y + 58}
-          size={17}
-          weight={650}
-        />
+        <Label text={`${overlap.count} bars overlap`} {...beside} y={y + 58} size={17} weight={650} />
       )}
       <Label text="true time" x={x + width / 2} y={y + 22} size={17} weight={640} />
       {width > 360 &&
@@ -184,40 +151,27 @@ function layoutOf({ width, height, narrow }: Room, ids: readonly string[], strat
 
 type Owner = FriendView | TimeServerView
 
-function Clock(props: {
-  owner: Owner
-  stratum: number
-  at: Micros
-  isIgnored: boolean
-  layout: ReturnType<typeof layoutOf>
-}) {
+type Laid = ReturnType<typeof layoutOf>
+
+function Clock(props: { owner: Owner; stratum: number; at: Micros; isIgnored: boolean; layout: Laid }) {
   const { owner, stratum, at, isIgnored, layout } = props
   const { id, ahead, bound } = owner
   const { r, look, figure } = layout
-  const [name, color] = 'notes' in owner ? [capitalize(id), FRIEND] : [id, SERVER]
+  const isFriend = 'notes' in owner
+  const x = -r - 0.7 * figure
+  const [name, color] = isFriend ? [capitalize(id), FRIEND] : [id, SERVER]
+  const rank = `stratum ${stratum}${stratum === 1 ? ', GPS' : ''}`
+  const [note, tone] = isIgnored ? ['✗ outvoted', 'var(--notice)'] : [rank, 'var(--dim)']
+  const beside = { x: r * 1.4 + 2, anchor: 'start' } as const
   const label = `${name}, stratum ${stratum}, ${aheadText(ahead)}, ${bound === null ? 'no error bound' : `error bound ${millis(bound)} ms`}`
   return (
     <Server id={id} label={label}>
-      {figure > 0 && (
-        <g transform={`translate(${-r - 0.7 * figure} 0)`}>
-          {'notes' in owner ? (
-            <Person x={0} y={figure * 0.55} size={figure * 1.1} hue={1} who={id} facing="right" mood="calm" />
-          ) : (
-            <Machine size={figure * 0.8} text="" face="calm" color={color} />
-          )}
-        </g>
-      )}
+      {figure > 0 && isFriend && <Person x={x} y={figure * 0.55} size={figure * 1.1} hue={1} who={id} facing="right" />}
+      {figure > 0 && !isFriend && <Machine x={x} size={figure * 0.8} color={color} />}
       <Watch r={r} now={at} ahead={ahead} color={color} />
       <StatusBadge x={r * 0.8} y={-r * 0.8} r={9} />
-      <Label text={name} x={r * 1.4 + 2} y={-9} size={look.strata.name} weight={700} color={color} anchor="start" />
-      <Label
-        text={isIgnored ? '✗ outvoted' : `stratum ${stratum}${stratum === 1 ? ', GPS' : ''}`}
-        x={r * 1.4 + 2}
-        y={look.strata.note - 5}
-        size={look.strata.note}
-        color={isIgnored ? 'var(--notice)' : 'var(--dim)'}
-        anchor="start"
-      />
+      <Label {...beside} text={name} y={-9} size={look.strata.name} weight={700} color={color} />
+      <Label {...beside} text={note} y={look.strata.note - 5} size={look.strata.note} color={tone} />
     </Server>
   )
 }
@@ -236,15 +190,16 @@ function Bound({ owner, textsOf, x, y, size }: BoundProps) {
   const color = 'notes' in owner ? FRIEND : SERVER
   const isFooled = bound !== null && Math.abs(ahead) > bound + ms(1)
   const inherited = Math.min(owner.boundParts.inherited, bound ?? 0)
-  const bar = (half: Micros) => ({
-    x: x(ahead - half),
-    y: y - 1.4 * size,
-    width: x(half) - x(-half),
-    height: 1.4 * size,
-    rx: 6,
-    fill: color,
-  })
-  const text = { y: y + size * 0.9, size, weight: 600 }
+  const band = { y: y - 1.4 * size, height: 1.4 * size, rx: 6, fill: color }
+  const bar = (half: Micros) => ({ ...band, x: x(ahead - half), width: x(half) - x(-half) })
+  const dot = { cx: x(ahead), cy: y - 0.7 * size, r: size / 2 }
+  const isRunning = status !== 'down'
+  const error = `${millis(Math.abs(ahead))} ms ${ahead > 0 ? 'fast' : 'slow'}`
+  const words =
+    bound === null
+      ? { text: status === 'up' ? 'not set' : status, color: 'var(--dim)' }
+      : { text: textsOf(bound, owner.boundParts) }
+  const line = { y: y + size * 0.9, size, weight: 600 }
   // The error is named on its dot's side of the true time, and the bound on the other.
   const left = { x: x(0) - 8, anchor: 'end' } as const
   const right = { x: x(0) + 8, anchor: 'start' } as const
@@ -253,27 +208,11 @@ function Bound({ owner, textsOf, x, y, size }: BoundProps) {
     <g aria-hidden="true">
       {bound !== null && <rect {...bar(bound)} opacity={0.35} />}
       {bound !== null && <rect {...bar(inherited)} opacity={0.4} />}
-      {status !== 'down' && (
-        <path d={`M${x(0)} ${y - 0.7 * size}H${x(ahead)}`} stroke="var(--notice)" strokeWidth={3} />
-      )}
-      {status !== 'down' && (
-        <circle cx={x(ahead)} cy={y - 0.7 * size} r={size / 2} fill={color} stroke="var(--panel)" strokeWidth={2} />
-      )}
-      <Label
-        {...text}
-        {...far}
-        color={bound === null ? 'var(--dim)' : undefined}
-        text={bound === null ? (status === 'up' ? 'not set' : status) : textsOf(bound, owner.boundParts)}
-        width={x(Infinity) - x(0)}
-        least={Math.min(size, 17)}
-      />
-      {Math.abs(ahead) >= ms(1) && status !== 'down' && (
-        <Label
-          {...text}
-          {...near}
-          color={isFooled ? 'var(--bad)' : 'var(--notice)'}
-          text={`${millis(Math.abs(ahead))} ms ${ahead > 0 ? 'fast' : 'slow'}`}
-        />
+      {isRunning && <path d={`M${x(0)} ${dot.cy}H${dot.cx}`} stroke="var(--notice)" strokeWidth={3} />}
+      {isRunning && <circle {...dot} fill={color} stroke="var(--panel)" strokeWidth={2} />}
+      <Label {...line} {...far} {...words} width={x(Infinity) - x(0)} least={Math.min(size, 17)} />
+      {isRunning && Math.abs(ahead) >= ms(1) && (
+        <Label {...line} {...near} text={error} color={isFooled ? 'var(--bad)' : 'var(--notice)'} />
       )}
     </g>
   )

@@ -18,22 +18,14 @@ export const Sum = memoByValue(function Sum({ width, height, look, readings, dia
   const guess = readings !== undefined && 'sample' in readings ? arrived + readings.sample.offset : null
   const isKnown = said !== undefined && guess !== null
   const brief = (time: number) => timeOfDay(time, dial).slice(dial.isSlow ? 0 : 5)
+  const age = isKnown ? spanText(guess - said, dial) : '?'
+  const now = isKnown ? `${look.sum.now}± ${age}` : 'the time now'
   const time = [
     { at: 0.2, words: 'the reply', value: said === undefined ? '?' : brief(said), color: SERVER },
     { at: 0.385, value: '+' },
-    {
-      at: 0.5,
-      words: isKnown && guess !== said ? 'half the wait' : 'its age',
-      value: isKnown ? spanText(guess - said, dial) : '?',
-      color: '#f7b8dd',
-    },
+    { at: 0.5, words: isKnown && guess !== said ? 'half the wait' : 'its age', value: age, color: '#f7b8dd' },
     { at: 0.615, value: '=' },
-    {
-      at: 0.8,
-      words: isKnown ? `${look.sum.now}± ${spanText(guess - said, dial)}` : 'the time now',
-      value: isKnown ? brief(guess) : '?',
-      color: FRIEND,
-    },
+    { at: 0.8, words: now, value: isKnown ? brief(guess) : '?', color: FRIEND },
   ]
   const span = (guess ?? asked) - asked
   const duration = [

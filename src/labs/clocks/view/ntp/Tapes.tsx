@@ -1,5 +1,5 @@
 import { type Micros, SECOND } from '../../../../kit/index.ts'
-import { type Box, useShows } from '../../../../ui/index.ts'
+import { type Box, inset, useShows } from '../../../../ui/index.ts'
 import type { Dial, Readings } from '../../view-model/view-types.ts'
 import { spanText } from '../../view-model/times.ts'
 
@@ -84,27 +84,21 @@ function Tape({ box, look, side, seconds, title, parts }: TapeProps) {
   const { height } = box
   const { half, rim, fold, hasBrackets } = look.tape
   const folds = Array.from({ length: seconds - 1 }, (_, i) => `M${-half} ${((i + 1) * height) / seconds}h${2 * half}`)
+  const gauge = { x: -half, y: 0, width: 2 * half, height }
+  const stripe = { x: -half * 1.9, width: half / 2 }
   const textAnchor = side < 0 ? 'start' : 'end'
   return (
     <g transform={`translate(${box.x + (side > 0 ? box.width : 0)} ${box.y})`}>
       {hasBrackets && (
-        <path className="clocks-wood-shade" d={`M0 50h${side * 90}v8H0zM0 ${height - 30}h${side * 60}v8H0z`} />
+        <path fill="var(--scene-wood-shade)" d={`M0 50h${side * 90}v8H0zM0 ${height - 30}h${side * 60}v8H0z`} />
       )}
-      <rect
-        className="clocks-wood"
-        x={-half - rim}
-        y={-rim}
-        width={2 * (half + rim)}
-        height={height + 2 * rim}
-        rx={rim * 1.6}
-      />
-      <rect className="clocks-paper" x={-half} width={2 * half} height={height} />
+      <rect fill="var(--scene-wood)" {...inset(gauge, -rim)} rx={rim * 1.6} />
+      <rect fill="var(--paper)" {...gauge} />
       {parts.map(({ from, to, color, words, at = 0, isAside }) => (
         <g key={color}>
           <rect
-            x={isAside ? -half * 1.9 : -half}
+            {...(isAside ? stripe : gauge)}
             y={from * height}
-            width={isAside ? half / 2 : 2 * half}
             height={Math.max(0, to - from) * height}
             fill={color}
           />

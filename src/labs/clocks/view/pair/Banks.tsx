@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { Cloud, land, Outdoors, type Room } from '../../../../ui/index.ts'
+import { Cloud, land, Outdoors, Stroke, useScene } from '../../../../ui/index.ts'
 import type { Sheet } from './pair-sheet.ts'
 import { Words } from '../figures/Labels.tsx'
 
@@ -11,28 +11,25 @@ const RIPPLES = [
   [0.93, -16],
 ] as const
 
-/** A river that flows with time, and a path on each side of it for one friend's steps. */
-export const Banks = memo(function Banks({
-  sheet,
-  room: { width, height },
-  size,
-  hasNote,
-}: {
+interface BanksProps {
   sheet: Sheet
-  room: Room
   size: number
   /** A note, a letter or a wall may lie on the river, and needs its place. */
   hasNote: boolean
-}) {
+}
+
+/** A river that flows with time, and a path on each side of it for one friend's steps. */
+export const Banks = memo(function Banks({ sheet, size, hasNote }: BanksProps) {
+  const { width, height } = useScene().room
   const first = sheet.at(0, 0)
   const second = sheet.at(0, 1)
   if (sheet.across === 'x')
     return (
       <g aria-hidden="true">
         <Outdoors {...{ width, height }} horizon={52} hills={30} />
-        <rect className="clocks-water" x={width / 2 - 16} y={52} width={32} height={height} />
+        <rect fill="var(--water)" x={width / 2 - 16} y={52} width={32} height={height} />
         {[first, second].map(({ x }) => (
-          <rect key={x} className="clocks-path" x={x - 23} y={88} width={46} height={height} rx={23} />
+          <rect key={x} fill="var(--path)" x={x - 23} y={88} width={46} height={height} rx={23} />
         ))}
       </g>
     )
@@ -49,16 +46,16 @@ export const Banks = memo(function Banks({
       <Outdoors {...{ width, height, horizon }} hills={66} />
       <Cloud x={width * 0.49} y={horizon - 92} size={0.7} />
       <path fill="var(--scene-hill)" fillRule="evenodd" d={band(river - 50, river, 5)} />
-      <path className="clocks-water" fillRule="evenodd" d={band(river - 44, river + 36, 4)} />
-      <path className="clocks-line" d={ripples} stroke="var(--scene-light)" strokeWidth={3} />
+      <path fill="var(--water)" fillRule="evenodd" d={band(river - 44, river + 36, 4)} />
+      <Stroke d={ripples} color="var(--scene-light)" width={3} />
       {!hasNote && (
         <g className="clocks-current">
           <Words text="time flows this way" x={end - 138} y={river - 2} anchor="end" isDim />
-          <path className="clocks-line" d={current} />
+          <Stroke d={current} width={2.5} />
         </g>
       )}
       {[first, second].map(({ y }) => (
-        <path key={y} className="clocks-path" fillRule="evenodd" d={band(y - 38, y + 60, 3)} />
+        <path key={y} fill="var(--path)" fillRule="evenodd" d={band(y - 38, y + 60, 3)} />
       ))}
     </g>
   )

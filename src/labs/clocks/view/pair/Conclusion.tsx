@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import { capitalize } from '../../../../kit/index.ts'
-import { hueColor, Label, textWidth, wrapText } from '../../../../ui/index.ts'
+import { hueColor, Label, Plate, textWidth, wrapText } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { nounOf } from '../caption.ts'
 import { conclusionOf, type Pair } from './board-text.ts'
@@ -14,14 +14,15 @@ import type { Delayed } from './use-stamping.ts'
 import type { Look } from './look.ts'
 import { Words } from '../figures/Labels.tsx'
 
-/** A board that compares the timestamps of two events. */
-export const Conclusion = memo(function Conclusion(props: {
+interface ConclusionProps {
   sheet: Sheet
   subject: Subject
   notation: Notation
   delayed: Delayed
-}) {
-  const { sheet, subject, notation, delayed } = props
+}
+
+/** A board that compares the timestamps of two events. */
+export const Conclusion = memo(function Conclusion({ sheet, subject, notation, delayed }: ConclusionProps) {
   const { first, second, clock } = subject
   const { card: box, look, friends } = sheet
   const size = Math.max(look.board.font, notation.size)
@@ -32,6 +33,7 @@ export const Conclusion = memo(function Conclusion(props: {
     : { text: subject.isShaded ? 'Pick a second step.' : 'Which plan wins?', tone: 'var(--dim)' }
   const words = look.verdict(box.width)
   const lines = words.wraps ? wrapText(text.replace('\n', ' '), words.width, size, 400) : text.split('\n')
+  const at = pair ? { x: words.x, y: words.y } : { x: box.width / 2, y: box.height / 2 }
   const readings = pair?.map((event) => `${nounOf(event)} ${readingOf(clock, event, friends)}`).join(', ')
   return (
     <g role="img" aria-label={readings ? `${readings}. ${lines.join(' ')}` : text}>
@@ -41,17 +43,7 @@ export const Conclusion = memo(function Conclusion(props: {
           {pair && look.board.aside === 0 && (
             <path d={`M28 144H${box.width - 28}`} stroke="var(--dim)" strokeWidth={2} opacity={0.4} />
           )}
-          {lines.map((line, i) => (
-            <Label
-              key={line}
-              text={line}
-              x={pair ? words.x : box.width / 2}
-              y={(pair ? words.y : box.height / 2) + (i - (lines.length - 1) / 2) * size * 1.24}
-              size={size}
-              weight={600}
-              color={tone}
-            />
-          ))}
+          <Label {...at} text={lines.join('\n')} lines={lines.length} size={size} weight={600} color={tone} />
         </g>
       </Board>
     </g>
@@ -80,12 +72,12 @@ function Table(props: { pair: Pair; notation: Notation; look: Look; width: numbe
         <g key={idOf(event)} transform={`translate(0 ${head + pitch * (row + 0.9)})`}>
           <Words text={nounOf(event).slice(0, 9)} x={pad} size={look.table.name} weight={700} anchor="start" />
           {numbersOf(event, notation).map(({ id, text }, i) => {
-            const r = pitch * 0.43
-            const half = Math.max(pitch * 0.43, textWidth(text.replaceAll('1', '0'), font, 700) / 2 + 11)
-            const ring = { x: -half, y: -r, width: 2 * half, height: 2 * r, rx: r }
+            const height = pitch * 0.86
+            const wide = Math.max(height, textWidth(text.replaceAll('1', '0'), font, 700) + 22)
+            const ring = { width: wide, height, rx: height / 2 }
             return (
               <g key={id} transform={`translate(${columns[i]} 0)`}>
-                {isHigher(event, id) && <rect {...ring} fill="none" stroke={tone} strokeWidth={2.5} />}
+                {isHigher(event, id) && <Plate {...ring} fill="none" stroke={tone} strokeWidth={2.5} />}
                 <Words text={text} weight={700} className="tabular" size={font} color={hueColor(hueOf(id))} />
               </g>
             )

@@ -1,4 +1,4 @@
-import { hueColor, Label, textWidth } from '../../../../ui/index.ts'
+import { hueColor, Label, Plate, textWidth } from '../../../../ui/index.ts'
 import type { Dial, EventView } from '../../view-model/view-types.ts'
 import { stampOf } from '../../view-model/times.ts'
 import { readingOf } from '../../view-model/order.ts'
@@ -44,11 +44,10 @@ export function countWidth(props: CountProps): number {
 
 /** A timestamp on a round stone with a light rim, around the origin. */
 export function Count(props: CountProps) {
-  const half = countWidth(props) / 2 + props.r * 0.15
-  const r = props.r * 1.15
+  const { r } = props
   return (
     <>
-      <rect className="clocks-paper" x={-half} y={-r} width={2 * half} height={2 * r} rx={r} />
+      <Plate width={countWidth(props) + r * 0.3} height={r * 2.3} rx={r * 1.15} fill="var(--paper)" />
       <Cells {...props} />
     </>
   )
@@ -64,19 +63,13 @@ function Cells(props: CountProps) {
   const shapes = cells.length === 1 ? [`M0 ${-r}${right}${left}z`] : [`M0 ${r}${left}z`, `M0 ${-r}${right}z`]
   return cells.map(({ id, text }, i) => {
     const color = hueColor(hueOf(id))
-    const isZero = text === '0'
+    const [fill, ink] =
+      text === '0' ? [`color-mix(in srgb, ${color} 22%, var(--panel))`, color] : [color, 'var(--on-strong)']
     const way = cells.length === 1 ? 0 : 2 * i - 1
     return (
       <g key={id}>
-        <path d={shapes[i]} style={{ fill: isZero ? `color-mix(in srgb, ${color} 22%, var(--panel))` : color }} />
-        <Label
-          text={text}
-          x={way * width * 0.46}
-          weight={700}
-          className="tabular"
-          size={size}
-          color={isZero ? color : 'var(--on-strong)'}
-        />
+        <path d={shapes[i]} fill={fill} />
+        <Label text={text} x={way * width * 0.46} weight={700} className="tabular" size={size} color={ink} />
       </g>
     )
   })

@@ -34,8 +34,8 @@ export const Dinner = memo(function Dinner(props: DinnerProps) {
   const { dishes, text } = judged(props)
   return (
     <g transform={`translate(${x} ${y})`} aria-hidden="true" pointerEvents="none">
-      <ellipse className="clocks-shade" rx={124} ry={7} />
-      <path className="clocks-wood-shade" d="M-92-44h14L-86 0h-12zM92-44H78L86 0h12z" />
+      <ellipse fill="var(--scene-shade)" rx={124} ry={7} />
+      <path fill="var(--scene-wood-shade)" d="M-92-44h14L-86 0h-12zM92-44H78L86 0h12z" />
       <g key={subject.clock} {...delayed}>
         {dishes.map((dish, i) => (
           <g key={dish} className="clocks-counted" transform={`translate(${(i - (dishes.length - 1) / 2) * 104} -122)`}>
@@ -44,7 +44,7 @@ export const Dinner = memo(function Dinner(props: DinnerProps) {
         ))}
         {dishes.length > 0 && <Words text={text} y={24} />}
       </g>
-      <rect className="clocks-paper" x={-124} y={-78} width={248} height={36} rx={6} />
+      <rect fill="var(--paper)" x={-124} y={-78} width={248} height={36} rx={6} />
       <g fill="#e2762f" fillOpacity={0.5}>
         <path d={CHECKS} />
         <path d="M-124-66h248v12h-248z" />

@@ -13,18 +13,12 @@ export const Holdings = memo(function Holdings(props: { sheet: Sheet; note: stri
   const { sheet, note, events } = props
   const { card, friends } = sheet
   const held = friends.map((id) => [...new Set(heldBy(id, note, events))].toSorted())
-  const isSame = held[0]?.join() === held[1]?.join()
+  const sign = held[0]?.join() === held[1]?.join() ? { text: '=' } : { text: '≠', color: 'var(--notice)' }
   const width = card.width / 2 - 12
   return (
     <g transform={`translate(${card.x} ${sheet.at(0, 1).y - 168})`} aria-hidden="true" pointerEvents="none">
-      <rect className="clocks-paper" width={card.width} height={196} rx={16} />
-      <Words
-        text={isSame ? '=' : '≠'}
-        x={card.width / 2}
-        y={88}
-        size={38}
-        color={isSame ? undefined : 'var(--notice)'}
-      />
+      <rect fill="var(--paper)" width={card.width} height={196} rx={16} />
+      <Words {...sign} x={card.width / 2} y={88} size={38} />
       {friends.map((id, lane) => {
         const plans = held[lane] ?? []
         const dishes = plans.slice(0, 2)

@@ -1,6 +1,16 @@
 import { memo } from 'react'
-import { behindTip, between, distance, headPath, hueColor, pathThrough, type Point } from '../../../../ui/index.ts'
+import {
+  behindTip,
+  between,
+  distance,
+  headPath,
+  hueColor,
+  pathThrough,
+  type Point,
+  Stroke,
+} from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
+import { LINK } from './look.ts'
 import type { Placed, Sheet } from './pair-sheet.ts'
 import { pointOf } from '../diagram/Lanes.tsx'
 import { Letter } from '../figures/Letter.tsx'
@@ -38,69 +48,47 @@ export const Links = memo(function Links({ placed, subject: { first, second }, n
     const to = pointOf(placed, event)
     const { before, sent, isWhole } = causesOf(event, placed)
     const link = { to, size: r * 0.36, isFaint: isFaint(event) }
+    const step = { ...link, isDotted: !isWhole }
+    const last = before && pointOf(placed, before)
+    const plus = { x: to.x - Math.min(reach(event) + 16, last ? (to.x - last.x) / 2 : 99), y: to.y - 21 }
+    const start = sheet.at(28, sheet.friends.indexOf(event.friend))
+    const share = sent?.friend === sheet.friends[0] ? look.link.letterAt : 1 - look.link.letterAt
     return (
       <g key={idOf(event)}>
-        {isCounted && before === undefined && (
-          <Link
-            {...link}
-            isDotted={!isWhole}
-            from={sheet.at(28, sheet.friends.indexOf(event.friend))}
-            gaps={[0, reach(event)]}
-          />
+        {isCounted && !before && <Link {...step} from={start} gaps={[0, reach(event)]} />}
+        {isCounted && (!sent || !isWhole) && (
+          <Words {...plus} text={isWhole ? '+1' : '…'} color={hueColor(hueOf(event.friend))} />
         )}
-        {isCounted && (sent === undefined || !isWhole) && (
-          <Words
-            text={isWhole ? '+1' : '…'}
-            x={to.x - Math.min(reach(event) + 16, before ? (to.x - pointOf(placed, before).x) / 2 : 99)}
-            y={to.y - 21}
-            color={hueColor(hueOf(event.friend))}
-          />
-        )}
-        {before && (
-          <Link
-            {...link}
-            isDotted={!isWhole}
-            from={pointOf(placed, before)}
-            gaps={[reach(before) - slack, reach(event)]}
-          />
-        )}
+        {before && last && <Link {...step} from={last} gaps={[reach(before) - slack, reach(event)]} />}
         {sent && <Link {...link} from={pointOf(placed, sent)} gaps={[r, slant]} />}
         {sent && event === latest && !isRiverTaken && (
-          <Post
-            {...{ sent, sheet, notation }}
-            at={between(
-              pointOf(placed, sent),
-              to,
-              sent.friend === sheet.friends[0] ? look.link.letterAt : 1 - look.link.letterAt,
-            )}
-          />
+          <Post {...{ sent, sheet, notation }} at={between(pointOf(placed, sent), to, share)} />
         )}
       </g>
     )
   })
 })
 
-function Link(props: {
-  from: Point
-  to: Point
+interface LinkProps extends Record<'from' | 'to', Point> {
   gaps: [number, number]
   size: number
   isFaint: boolean
   isDotted?: boolean
-}) {
-  const { from, to, gaps, size, isFaint, isDotted } = props
+}
+
+function Link({ from, to, gaps, size, isFaint, isDotted }: LinkProps) {
   // Without room for an arrow, a plain line joins the two stones.
   const isTight = distance(from, to) < gaps[0] + gaps[1] + size
   const tip = behindTip(from, to, gaps[1])
   const head = isDotted ? '' : headPath(from, tip, size, size * 0.8)
   const d = isTight ? pathThrough([from, to]) : pathThrough([behindTip(to, from, gaps[0]), tip]) + head
   return (
-    <path
-      className="clocks-link"
-      data-faint={isFaint || undefined}
+    <Stroke
       d={d}
-      strokeDasharray={isDotted ? `0 ${size}` : undefined}
-      strokeWidth={size * 0.43}
+      color={LINK}
+      width={size * 0.43}
+      dash={isDotted ? `0 ${size}` : undefined}
+      opacity={isFaint ? 0.25 : 1}
     />
   )
 }
@@ -108,18 +96,9 @@ function Link(props: {
 /** A letter with the plan that it carries. A logical clock's timestamp is its seal. */
 export function Post({ sent, at, sheet, notation }: { sent: EventView; at: Point; sheet: Sheet; notation: Notation }) {
   const { clock, size } = notation
-  if (!sheet.look.hasRemarks) return <Letter {...at} text="" color={hueColor(hueOf(sent.friend))} size={7} />
-  const plans = sent.values.length > 1 ? `${sent.values.length} plans` : (sent.values[0]?.slice(0, 10) ?? 'no plan')
-  const r = size * 0.9
-  const isSealed = clock === 'lamport' || clock === 'vector'
-  return (
-    <Letter
-      {...at}
-      text={plans}
-      color={hueColor(hueOf(sent.friend))}
-      size={size + 1}
-      width={size * 6.4}
-      seal={isSealed && <Count {...notation} event={sent} r={r} />}
-    />
-  )
+  const color = hueColor(hueOf(sent.friend))
+  if (!sheet.look.hasRemarks) return <Letter {...at} text="" color={color} size={7} />
+  const text = sent.values.length > 1 ? `${sent.values.length} plans` : (sent.values[0]?.slice(0, 10) ?? 'no plan')
+  const seal = (clock === 'lamport' || clock === 'vector') && <Count {...notation} event={sent} r={size * 0.9} />
+  return <Letter {...at} {...{ text, color, seal }} size={size + 1} width={size * 6.4} />
 }

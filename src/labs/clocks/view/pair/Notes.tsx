@@ -1,6 +1,17 @@
-import { between, Bubble, bubbleBox, clamp, textWidth, useIsFreePlay } from '../../../../ui/index.ts'
+import {
+  between,
+  Bubble,
+  bubbleBox,
+  clamp,
+  Plate,
+  StagePart,
+  Tag,
+  textWidth,
+  useIsFreePlay,
+} from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
-import type { Placed } from './pair-sheet.ts'
+import { Receiver } from '../figures/Receiver.tsx'
+import type { Placed, Sheet } from './pair-sheet.ts'
 import { pointOf, unreadIn } from '../diagram/Lanes.tsx'
 import { SLANT } from '../diagram/axis.ts'
 import { nounOf } from '../caption.ts'
@@ -8,7 +19,6 @@ import { orderBy } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
 import { countWidth, type Notation } from './Count.tsx'
 import { causesOf, freeSpot, nearestOf } from './in-sight.ts'
-import { Words } from '../figures/Labels.tsx'
 
 interface RuleProps {
   placed: Placed
@@ -79,8 +89,21 @@ export function Gap({ placed, subject, notation: { size } }: RuleProps) {
   if (x === undefined) return null
   return (
     <g className="clocks-counted before-walls" aria-hidden="true" pointerEvents="none">
-      <rect className="clocks-paper" x={x - half} y={y - size} width={2 * half} height={2 * size} rx={size} />
-      <Words text={text} x={x} y={y} />
+      <Plate {...{ text, x, y, size }} width={2 * half} height={2 * size} rx={size} fill="var(--paper)" />
     </g>
+  )
+}
+
+const WORDS = 'Ben, by phone: “Please change the plan.”'
+
+/** A telephone call from the second friend to the first, which no clock counts. It has no place on their paths. */
+export function Call({ sheet, size }: { sheet: Sheet; size: number }) {
+  const isWide = sheet.look.hasRemarks
+  const place = isWide ? sheet.at(0.5 * sheet.length, 0.72) : sheet.at(sheet.length - 28, 0.5)
+  return (
+    <StagePart name="telephone" usually={false}>
+      {isWide && <Receiver x={place.x - 1.6 * size} y={place.y} scale={size / 9} />}
+      <Tag text={WORDS} {...place} anchor={isWide ? 'start' : 'middle'} size={size} color="var(--ink)" hollow />
+    </StagePart>
   )
 }

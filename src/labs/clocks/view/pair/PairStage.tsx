@@ -4,22 +4,23 @@ import {
   between,
   type LabProps,
   pathThrough,
+  Plate,
   type Point,
-  type Room,
   Scene,
+  Stroke,
   useIsFreePlay,
 } from '../../../../ui/index.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
+import { LINK } from './look.ts'
 import { pairSheetOf, type Placed, type Sheet } from './pair-sheet.ts'
 import { UnderWay, unreadIn } from '../diagram/Lanes.tsx'
 import { teller, TellGesture } from '../diagram/TellGesture.tsx'
 import { usePlaced, useSubject } from '../diagram/use-events.ts'
 import { House } from '../figures/House.tsx'
-import { leastStreet } from '../figures/street.ts'
+import { OWN_MAIL } from '../figures/street.ts'
 import { useNow } from '../figures/use-now.ts'
-import { hidden, hueOf, keyOf } from '../../view-model/words.ts'
+import { hueOf, keyOf } from '../../view-model/words.ts'
 import { Banks } from './Banks.tsx'
-import { Call } from './Call.tsx'
 import { Conclusion } from './Conclusion.tsx'
 import { Count, countWidth, type Notation } from './Count.tsx'
 import { Dinner, useKept } from './Dinner.tsx'
@@ -27,28 +28,18 @@ import { contestIn } from './fate.ts'
 import { Holdings } from './Holdings.tsx'
 import { closeUp, keepInSight } from './in-sight.ts'
 import { Links, Post } from './Links.tsx'
-import { Gap, Rule, isClash } from './Notes.tsx'
+import { Call, Gap, isClash, Rule } from './Notes.tsx'
 import { Steps } from './Steps.tsx'
 import { useStamping } from './use-stamping.ts'
 import { Walker } from './Walker.tsx'
 import { LabelSize, useLabelSize, Words } from '../figures/Labels.tsx'
 
 /** The space-time diagram of two friends as two paths along a river: their steps, their letters, and one comparison. */
-export function PairStage(props: LabProps<ClocksView>) {
-  return (
-    <Scene
-      {...props}
-      label="Two friends and their letters"
-      className="clocks-stage"
-      layout={pairSheetOf}
-      message={hidden}
-      island="none"
-      least={leastStreet}
-    >
-      {(sheet, room) => <Plot {...props} {...{ sheet, room }} />}
-    </Scene>
-  )
-}
+export const PairStage = (props: LabProps<ClocksView>) => (
+  <Scene {...props} {...OWN_MAIL} label="Two friends and their letters" layout={pairSheetOf}>
+    {(sheet) => <Plot {...props} sheet={sheet} />}
+  </Scene>
+)
 
 const NO_STEPS = { lamport: 0, vector: {}, wall: 0, hybrid: { l: 0, c: 0 } }
 
@@ -58,8 +49,8 @@ function timeWidthOf({ across, radius: r, zooms }: Sheet, notation: Notation): n
   return (countWidth({ ...notation, event: { ...NO_STEPS, friend: '' }, r }) + r * 0.7) / zooms[0]
 }
 
-function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
-  const { view, world, sheet, room } = props
+function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
+  const { view, world, sheet } = props
   const at = useNow(props)
   const { events, subject } = useSubject(props)
   const size = useLabelSize(props.scale)
@@ -83,7 +74,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   const isRiverTaken = world.cuts.length > 0 || (isFreePlay && (isClash(subject) || unreadIn(events).length > 0))
   return (
     <LabelSize value={size}>
-      <Banks {...{ sheet, room, size }} hasNote={isClash(subject) || placed !== scrolled || world.cuts.length > 0} />
+      <Banks {...{ sheet, size }} hasNote={isClash(subject) || placed !== scrolled || world.cuts.length > 0} />
       {sheet.look.hasHouses && <Homes {...{ view, sheet, at, notation }} />}
       <clipPath id={clip}>
         <rect {...sheet.frame} rx={20} />
@@ -145,10 +136,10 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
         lostMark={sheet.look.hasRemarks && <Unread size={notation.size} />}
         draw={(sent, start, head) => (
           <>
-            <path
-              className="clocks-link"
+            <Stroke
               d={pathThrough([behindTip(head, start, sheet.radius + 12), head])}
-              strokeWidth={sheet.radius * 0.15}
+              color={LINK}
+              width={sheet.radius * 0.15}
             />
             <g data-flying>
               <Post {...{ sent, sheet, notation }} at={envelopeAt(start, head)} />
@@ -160,26 +151,22 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
   )
 }
 
-function Unread({ size }: { size: number }) {
-  return (
-    <>
-      <rect className="clocks-paper" x={-2.2 * size} y={-0.8 * size} width={4.4 * size} height={1.6 * size} rx={6} />
-      <g stroke="none">
-        <Words text="unread" color="var(--notice)" />
-      </g>
-    </>
-  )
-}
+const Unread = ({ size }: { size: number }) => (
+  <g stroke="none">
+    <Plate
+      text="unread"
+      width={4.4 * size}
+      rx={6}
+      fill="var(--paper)"
+      stroke="var(--fault)"
+      size={size}
+      color="var(--notice)"
+    />
+  </g>
+)
 
 /** Counts the steps beyond the end of the paths. */
 function Later({ sheet: { frame, look }, count }: { sheet: Sheet; count: number }) {
-  return (
-    <Words
-      text={`+${count} later`}
-      x={frame.x + frame.width - 16}
-      y={frame.y + look.later(frame.height) - 6}
-      anchor="end"
-      isDim
-    />
-  )
+  const y = frame.y + look.later(frame.height) - 6
+  return <Words text={`+${count} later`} x={frame.x + frame.width - 16} y={y} anchor="end" isDim />
 }

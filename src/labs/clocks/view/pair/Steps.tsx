@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { Appear, hueColor, Mark, Marks, Presence, useIsFreePlay } from '../../../../ui/index.ts'
+import { Appear, boxAround, hueColor, Mark, Marks, Presence, useIsFreePlay } from '../../../../ui/index.ts'
 
 import type { EventView } from '../../view-model/view-types.ts'
 import type { Placed } from './pair-sheet.ts'
@@ -27,22 +27,18 @@ interface Props {
 export const Steps = memo(function Steps({ placed, subject, contest, notation, stamping }: Props) {
   const { sheet, events, along } = placed
   const { friends, radius: r } = sheet
+  const isHaloed = subject.second === undefined && subject.isShaded
   const shown = events.filter((event) => along(event) >= nearestOf(sheet))
   return (
     <Marks label="Events" ids={shown.map(idOf)}>
       <Presence>
         {shown.map((event) => {
           const id = idOf(event)
+          const order = subject.relations.get(id)
           const isCompared = event === subject.first || event === subject.second
           const count = { ...notation, event, r }
           const half = countWidth(count) / 2
-          const ring = (by: number) => ({
-            x: -half - by,
-            y: -r - by,
-            width: 2 * (half + by),
-            height: 2 * (r + by),
-            rx: r + by,
-          })
+          const ring = (by: number) => ({ ...boxAround({ x: 0, y: 0 }, half + by, r + by), rx: r + by })
           return (
             <Appear key={id} {...pointOf(placed, event)}>
               <Deed {...{ event, placed, half, subject, contest }} />
@@ -51,19 +47,17 @@ export const Steps = memo(function Steps({ placed, subject, contest, notation, s
                 label={describeEvent(event, subject, friends)}
                 selected={isCompared}
                 className="clocks-event"
-                data={{ 'data-kind': event.kind, 'data-order': subject.relations.get(id), 'data-event': id }}
+                data={{ 'data-kind': event.kind, 'data-order': order, 'data-event': id }}
                 onPress={() => selectEvent(id)}
               >
                 <rect className="clocks-hit" {...ring(r * 0.4)} />
-                {subject.second === undefined && subject.isShaded && (
-                  <rect className="clocks-halo" {...ring(r * 0.4)} />
-                )}
-                <rect className="clocks-paper" {...ring(r * 0.15)} />
+                {isHaloed && order !== undefined && <rect {...ring(r * 0.4)} fill={HALOS[order]} />}
+                <rect fill="var(--paper)" {...ring(r * 0.15)} />
                 <g key={notation.clock} {...stamping.of(id)}>
                   <Count {...count} />
                 </g>
                 {isCompared && (subject.second !== undefined || subject.isShaded) && (
-                  <rect className="clocks-compared" {...ring(r * 0.17)} />
+                  <rect {...ring(r * 0.17)} fill="none" stroke="var(--ink)" strokeWidth={3} />
                 )}
               </Mark>
             </Appear>
@@ -74,6 +68,7 @@ export const Steps = memo(function Steps({ placed, subject, contest, notation, s
   )
 })
 
+const HALOS = { before: 'var(--violet)', after: '#f0b429', neither: 'none' }
 const VERBS = { decided: 'plans', told: 'sends', heard: 'reads' }
 
 const TENSES = { before: 'past', after: 'future', neither: 'neither' }
@@ -93,12 +88,8 @@ function Deed(props: Pick<Props, 'placed' | 'subject' | 'contest'> & { event: Ev
   const color = fate === 'Lost' || fate === 'Would lose' ? 'var(--warn)' : own
   const page = { day: event.values.join().slice(0, 10), color, title: fate ?? (isAside ? 'Not judged' : 'Plan') }
   const order = subject.second === undefined && subject.isShaded ? subject.relations.get(idOf(event)) : undefined
-  const verb =
-    event.kind === 'heard' && event.holds.length > 1
-      ? event.holds.length === 2
-        ? 'has both'
-        : 'has all'
-      : VERBS[event.kind]
+  const siblings = event.holds.length === 2 ? 'has both' : 'has all'
+  const verb = event.kind === 'heard' && event.holds.length > 1 ? siblings : VERBS[event.kind]
   const text = order === undefined ? verb : TENSES[order]
   if (isBeside && event.kind === 'decided')
     return <Calendar {...page} x={way * (half + 50)} y={-23} width={86} height={46} />
@@ -107,7 +98,7 @@ function Deed(props: Pick<Props, 'placed' | 'subject' | 'contest'> & { event: Ev
     <>
       {event.kind === 'decided' && (
         <>
-          <rect className="clocks-wood-shade" x={-5} y={-70} width={10} height={60} />
+          <rect fill="var(--scene-wood-shade)" x={-5} y={-70} width={10} height={60} />
           <Calendar {...page} y={-136} width={136} height={84} />
         </>
       )}

@@ -36,30 +36,15 @@ export function Walker({ friend, world, placed, subject, dial, isFurther }: Walk
   const { first, second, clock } = subject
   const truth = first && second && orderBy('vector', first, second)
   const isPuzzled = first !== undefined && second !== undefined && truth !== orderBy(clock, first, second)
+  const mood = isPuzzled || trouble !== null ? 'worried' : 'happy'
+  const hue = hueOf(id)
+  const outside = id === friends[0] ? ({ x: -24, anchor: 'end' } as const) : ({ x: 24, anchor: 'start' } as const)
   const figure = (
     <Server id={id} label={describeFriend(friend, world)} {...(look.walks && { spot: FIGURE })}>
-      <Person
-        {...look.person}
-        hue={status === 'up' ? hueOf(id) : null}
-        who={id}
-        mood={isPuzzled || trouble !== null ? 'worried' : 'happy'}
-      />
-      <Name
-        {...look.name}
-        name={capitalize(id)}
-        trouble={look.walks || status !== 'up' ? trouble : null}
-        hue={hueOf(id)}
-      />
-
+      <Person {...look.person} hue={status === 'up' ? hue : null} who={id} mood={mood} />
+      <Name {...look.name} name={capitalize(id)} trouble={look.walks || status !== 'up' ? trouble : null} hue={hue} />
       {!look.hasHouses && clock === 'wall' && isOff(friend.ahead, dial) && (
-        <Label
-          text={errorText(friend.ahead, dial)}
-          x={friends.indexOf(id) === 0 ? -24 : 24}
-          anchor={friends.indexOf(id) === 0 ? 'end' : 'start'}
-          size={18}
-          weight={700}
-          color="var(--fault)"
-        />
+        <Label text={errorText(friend.ahead, dial)} {...outside} size={18} weight={700} color="var(--fault)" />
       )}
     </Server>
   )

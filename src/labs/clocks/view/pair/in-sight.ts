@@ -8,12 +8,7 @@ import type { Subject } from '../../view-model/subject.ts'
 export const nearestOf = ({ look }: Sheet): number => look.nearest
 
 /** The events without the later ones that would scroll a picked plan away. */
-export function keepInSight(
-  sheet: Sheet,
-  events: readonly EventView[],
-  subject: Subject,
-  timeWidth: number,
-): readonly EventView[] {
+export function keepInSight(sheet: Sheet, events: readonly EventView[], subject: Subject, timeWidth: number) {
   const { first, second, picksWinner, isShaded } = subject
   if (first === undefined || !picksWinner || !isShaded) return events
   const places = placeEvents(events, timeWidth)
@@ -35,11 +30,8 @@ export function closeUp(placed: Placed, { first, second }: Subject, timeWidth = 
   if (events.every((event) => along(event) >= nearestOf(sheet))) return placed
   const end = Math.max(...events.map(along)) + 1
   for (let oldest = 0; ; oldest++) {
-    const places = packed(
-      placed,
-      events.filter((event, i) => i >= oldest || event === first || event === second),
-      timeWidth,
-    )
+    const kept = events.filter((event, i) => i >= oldest || event === first || event === second)
+    const places = packed(placed, kept, timeWidth)
     if (oldest === events.length - 1 || Math.max(...places.values()) <= end)
       return { ...placed, along: (event) => places.get(idOf(event)) ?? -1 }
   }

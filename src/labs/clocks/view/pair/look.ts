@@ -31,3 +31,6 @@ export const NARROW = {
 
 /** The sizes, places and wordings of the two paths. Its layout chooses them once. */
 export type Look = typeof WIDE | typeof NARROW
+
+/** The colour of an arrow from one step to the next. */
+export const LINK = 'light-dark(#4a5368, #c3cad9)'

@@ -1,9 +1,9 @@
-import { useCallback } from 'react'
 import { listOf } from '../../../../kit/index.ts'
 import {
   type Box,
   type Cell,
   column,
+  DiagramStage,
   hueColor,
   hueInk,
   inset,
@@ -11,9 +11,9 @@ import {
   type LabProps,
   Machine,
   middleOf,
+  Plate,
   type Room,
   row,
-  Scene,
   Server,
   StagePart,
   Table,
@@ -36,13 +36,8 @@ function layoutOf({ width, height, narrow }: Room, hasCards: boolean) {
   const cardsHeight = narrow ? 84 : size * 3.2
   const top = { ...all, height: hasCards ? cardsHeight : 0 }
   const table = { ...all, y: all.y + top.height + 4, height: all.height - top.height - size * 1.8 }
-  return { spots: new Map(), size, phases: (narrow ? column : row)(top, 2), table }
+  return { size, phases: (narrow ? column : row)(top, 2), table }
 }
-
-const backdrop = (_layout: ReturnType<typeof layoutOf>, { width, height }: Room) => (
-  <rect {...{ width, height }} fill="var(--stone)" />
-)
-const hidden = () => null
 
 const HEADS = ['', 'Promised', 'Accepted', { text: ['Last request received', 'Last request'] }, 'On the way to it']
 /** On a phone, a row breaks after this many cells. The others explain themselves, and get no heads. */
@@ -54,64 +49,38 @@ export function Acceptors(props: LabProps<PaxosView>) {
   const { length } = view.servers
   const showsRules = useShows('rules', false)
   const hasCards = useShows('phases') || showsRules
-  const layout = useCallback((room: Room) => layoutOf(room, hasCards), [hasCards])
+  const cards = showsRules ? RULE_WORDS : phaseWords(view)
   const least = (narrow: boolean) =>
     narrow ? { width: 340, height: 176 + 56 * length } : { width: 660, height: 126 + 36 * length }
   return (
-    <Scene
-      {...props}
-      label="The acceptors"
-      className="paxos"
-      layout={layout}
-      least={least}
-      cuts="none"
-      message={hidden}
-      under={backdrop}
-    >
-      {({ size, phases, table }, room) => (
-        <>
-          {showsRules ? (
-            <StagePart name="rules">{cards(RULE_WORDS, phases, size)}</StagePart>
-          ) : (
-            <StagePart name="phases">{cards(phaseWords(view), phases, size)}</StagePart>
-          )}
-          <Table
-            box={table}
-            heads={room.narrow ? HEADS.slice(0, FIRST_LINE) : HEADS}
-            rows={view.servers.map((one, i) => rowOf(props, one, i))}
-            size={20}
-            breaksAfter={FIRST_LINE}
-          />
-          <Outcome {...{ view, room, size }} />
-        </>
-      )}
-    </Scene>
+    <DiagramStage of={props} label="The acceptors" className="paxos" least={least}>
+      {(room) => {
+        const { size, phases, table } = layoutOf(room, hasCards)
+        const heads = room.narrow ? HEADS.slice(0, FIRST_LINE) : HEADS
+        const rows = view.servers.map((one, i) => rowOf(props, one, i))
+        return (
+          <>
+            <rect width={room.width} height={room.height} fill="var(--stone)" />
+            <StagePart name={showsRules ? 'rules' : 'phases'}>
+              {phases.map(
+                (box, i) => cards[i] && <Phase key={box.x + box.y} {...cards[i]} box={inset(box, 2, 1)} size={size} />,
+              )}
+            </StagePart>
+            <Table box={table} {...{ heads, rows }} size={20} breaksAfter={FIRST_LINE} />
+            <Outcome {...{ view, room, size }} />
+          </>
+        )
+      }}
+    </DiagramStage>
   )
 }
 
-const cards = (all: typeof RULE_WORDS, boxes: readonly Box[], size: number) =>
-  all.map(
-    (words, i) =>
-      boxes[i] && <Phase key={boxes[i].x + boxes[i].y} {...words} box={inset(boxes[i], 2, 1)} size={size} />,
-  )
-
-function Phase({
-  title,
-  progress,
-  isActive,
-  box,
-  size,
-}: ReturnType<typeof phaseWords>[number] & { box: Box; size: number }) {
+function Phase({ title, progress, isActive, box, size }: (typeof RULE_WORDS)[number] & { box: Box; size: number }) {
   const { x, y } = middleOf(box)
+  const [fill, stroke] = isActive ? ['var(--paper)', 'var(--clay)'] : ['none', 'var(--paper-shade)']
   return (
     <>
-      <rect
-        {...box}
-        rx={12}
-        fill={isActive ? 'var(--paper)' : 'none'}
-        stroke={isActive ? 'var(--clay)' : 'var(--paper-shade)'}
-        strokeWidth={2}
-      />
+      <Plate {...{ box, fill, stroke }} rx={12} />
       <Label text={title} {...{ x, size }} y={y - size * 0.62} width={box.width - 12} weight={700} />
       <Label text={progress} x={x} y={y + size * 0.68} size={size - 3} width={box.width - 12} />
     </>
@@ -123,17 +92,14 @@ function rowOf(props: LabProps<PaxosView>, server: ServerView, place: number): T
   const { id, acceptor } = server
   const { promised, vote } = acceptor
   const { hue = null, neutral = '', face = 'calm' } = poseOf(props.view, server, undefined)
+  const label = describeServer(props.view, props.world, id)
   const robot = (box: Box, size: number) => {
     const r = Math.min(box.height * 0.36, size * 1.1)
     const y = middleOf(box).y
     return (
       <>
-        <Server
-          id={id}
-          spot={{ x: box.x + r + 6, y: y + r / 6, r }}
-          label={describeServer(props.view, props.world, id)}
-        >
-          <Machine size={2 * r} text="" color={hue === null ? neutral : hueColor(hue)} face={face} />
+        <Server id={id} spot={{ x: box.x + r + 6, y: y + r / 6, r }} label={label}>
+          <Machine size={2 * r} color={hue === null ? neutral : hueColor(hue)} face={face} />
         </Server>
         <Label text={id} x={box.x + 2 * r + 13} {...{ y, size }} anchor="start" weight={700} />
       </>
@@ -168,6 +134,7 @@ function requestOf({ status, lastRequest, isSaving }: ServerView, place: number)
 
 function Outcome({ view, room: { width, height }, size }: { view: PaxosView; room: Room; size: number }) {
   const hasMistake = useShows('mistakes') && view.mistakes.length > 0
+  const mistake = [`⚠\uFE0E Mistake: ${listOf(view.mistakes).toLowerCase()}`, '⚠\uFE0E With a mistake']
   const place = { y: height - size, size, width: hasMistake ? width / 2 - 8 : width - 16, weight: 700 }
   return (
     <>
@@ -176,13 +143,7 @@ function Outcome({ view, room: { width, height }, size }: { view: PaxosView; roo
       </StagePart>
       {hasMistake && (
         <StagePart name="mistakes">
-          <Label
-            {...place}
-            x={width * 0.75}
-            size={size - 3}
-            color="var(--warn)"
-            text={[`⚠\uFE0E Mistake: ${listOf(view.mistakes).toLowerCase()}`, '⚠\uFE0E With a mistake']}
-          />
+          <Label {...place} text={mistake} x={width * 0.75} size={size - 3} color="var(--warn)" />
         </StagePart>
       )}
     </>

@@ -10,6 +10,7 @@ import {
   type LabProps,
   Mark,
   middleOf,
+  Plate,
   row,
 } from '../../../../ui/index.ts'
 import type { PaxosView } from '../../view-model/view-types.ts'
@@ -20,32 +21,16 @@ import type { Message } from '../../protocol/messages.ts'
 const LEAST = { width: 108, height: 22 }
 
 /** The messages on their way to a server. Each fills as it comes closer, and a click delivers it. */
-export function Inbox({
-  view,
-  world,
-  at,
-  dispatch,
-  server,
-  box,
-  size,
-}: LabProps<PaxosView> & { server: ProcessId; box: Box; size: number }) {
+export function Inbox(props: LabProps<PaxosView> & { server: ProcessId; box: Box; size: number }) {
+  const { view, world, at, dispatch, server, box, size } = props
   const [page, setPage] = useState(0)
   const all = world.flights.filter(({ to }) => to === server).toSorted((a, b) => a.sentAt - b.sentAt)
   if (all.length === 0) {
-    const away = view.servers.flatMap(({ id }) =>
-      world.cuts.some(({ from, to }) => from === id && to === server) ? id : [],
-    )
-    return (
-      away.length > 0 && (
-        <Label
-          text={[`cut off from ${listOf(away)}`, 'cut off']}
-          color="var(--fault)"
-          {...middleOf(box)}
-          size={size}
-          width={box.width}
-        />
-      )
-    )
+    const away = view.servers
+      .map(({ id }) => id)
+      .filter((id) => world.cuts.some(({ from, to }) => from === id && to === server))
+    const text = [`cut off from ${listOf(away)}`, 'cut off']
+    return away.length > 0 && <Label {...{ text, box, size }} color="var(--fault)" />
   }
   const lines = clamp(Math.floor(box.height / LEAST.height), 1, all.length)
   const across = clamp(Math.floor(box.width / LEAST.width), 1, Math.ceil(all.length / lines))
@@ -76,28 +61,12 @@ function Letter(props: Pick<LabProps<PaxosView>, 'at' | 'dispatch'> & { flight: 
   const text = messageWords(facts as Message, who(from))
   const color = type === 'Reject' ? 'var(--bad)' : hueColor(hue)
   const share = held ? 1 : clamp((at - sentAt) / Math.max(1, arrivesAt - sentAt), 0, 1)
+  const deliver = () => dispatch({ type: 'message', id, do: 'deliver' })
   return (
-    <Mark
-      id={id}
-      label={`Deliver to ${to}: ${text[0]}`}
-      onPress={() => dispatch({ type: 'message', id, do: 'deliver' })}
-    >
-      <rect
-        {...cell}
-        rx={8}
-        fill="var(--panel)"
-        stroke={color}
-        strokeWidth={1.5}
-        strokeDasharray={held ? undefined : '4 3'}
-      />
+    <Mark id={id} label={`Deliver to ${to}: ${text[0]}`} onPress={deliver}>
+      <Plate box={cell} stroke={color} strokeWidth={1.5} dashed={!held} />
       <rect {...cell} width={cell.width * share} rx={8} fill={color} opacity={0.14} />
-      <Label
-        text={text}
-        {...middleOf(cell)}
-        size={Math.min(size, cell.height - 6)}
-        width={cell.width - 6}
-        weight={600}
-      />
+      <Label text={text} box={inset(cell, 3)} size={Math.min(size, cell.height - 6)} weight={600} />
     </Mark>
   )
 }

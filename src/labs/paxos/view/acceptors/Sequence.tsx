@@ -48,7 +48,7 @@ export function Sequence(props: Props) {
         spans: waitsOf(id, props),
         figure: (size) => (
           <Server id={id} spot={{ x: 0, y: 0, r: size / 2 }} label={describeServer(view, world, id)}>
-            <Machine size={size} text={id} color={wants ? hueColor(wants.hue) : 'var(--scene-wood)'} face="calm" />
+            <Machine size={size} text={id} color={wants ? hueColor(wants.hue) : 'var(--scene-wood)'} />
           </Server>
         ),
       }))}

@@ -44,15 +44,8 @@ export function comparisonWords({ ballot, value, promised, isRefused }: Comparis
 
 /** How far the highest open ballot has come, or else the highest of all. */
 export function phaseWords({ ballots, servers, prepareQuorum, acceptQuorum }: PaxosView) {
-  const {
-    ballot = '',
-    owner = '',
-    wanted = null,
-    value = null,
-    reports = [],
-    cells = [],
-    isOpen = false,
-  } = ballots.find((one) => one.isOpen) ?? ballots[0] ?? {}
+  const row = ballots.find((one) => one.isOpen) ?? ballots[0]
+  const { ballot = '', owner = '', wanted, value = null, reports = [], cells = [], isOpen = false } = row ?? {}
   const heard = reports
     .map(({ from, vote }) => `${from}: ${vote ? `(${vote.ballot}, ${vote.value.text})` : 'nothing'}`)
     .join(', ')

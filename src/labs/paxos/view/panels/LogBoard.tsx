@@ -1,4 +1,4 @@
-import { type LabProps, type Log, Logs, PanelDrawing, Tool } from '../../../../ui/index.ts'
+import { type LabProps, type Log, Logs, PanelDrawing, Section, Tool } from '../../../../ui/index.ts'
 import type { LogView, PaxosView } from '../../view-model/view-types.ts'
 import { CHOSEN_HUE, OPEN_HUE, slotWordings } from '../stage/log/slots.ts'
 
@@ -10,9 +10,10 @@ export function LogBoard({ view, setWindow }: Pick<LabProps<PaxosView>, 'view' |
   const { log, leader } = view
   if (log === null) return null
   const slots = log.rows[0]?.slots ?? []
+  const shown = { first: log.firstSlot, length: slots.length }
   const height = 22 + 30 * slots.length
   return (
-    <section className="section" aria-label="Log">
+    <Section label="Log">
       <p className="paxos-verdict" role="status">
         {leader === null ? 'No leader: writes wait.' : `${leader} leads. One promise of each server covers all slots.`}
       </p>
@@ -22,10 +23,9 @@ export function LogBoard({ view, setWindow }: Pick<LabProps<PaxosView>, 'view' |
         <PanelDrawing height={height}>
           {(width) => (
             <Logs
+              {...shown}
               logs={log.rows.map(logOf)}
               box={{ x: 0, y: 0, width, height }}
-              first={log.firstSlot}
-              length={slots.length}
               selected={leader}
               isHeaded
             />
@@ -34,31 +34,22 @@ export function LogBoard({ view, setWindow }: Pick<LabProps<PaxosView>, 'view' |
       )}
       {log.lastSlot > SHOWN && <Pages log={log} setWindow={setWindow} />}
       <p className="paxos-why">A vote is dashed, a chosen command is solid, and an executed one has a tick.</p>
-    </section>
+    </Section>
   )
 }
 
-interface PagesProps {
-  log: LogView
-  setWindow: LabProps<PaxosView>['setWindow']
-}
-
-function Pages({ log, setWindow }: PagesProps) {
+function Pages({ log, setWindow }: Pick<LabProps<PaxosView>, 'setWindow'> & { log: LogView }) {
+  const { firstSlot: first, lastSlot } = log
+  const from = (firstSlot: number) => () => setWindow({ firstSlot })
   return (
     <div className="paxos-pages" role="group" aria-label="Slots shown">
-      <Tool
-        disabled={log.firstSlot === 1 ? 'these are the first slots' : null}
-        onClick={() => setWindow({ firstSlot: Math.max(1, log.firstSlot - SHOWN) })}
-      >
+      <Tool disabled={first === 1 ? 'these are the first slots' : null} onClick={from(Math.max(1, first - SHOWN))}>
         Earlier
       </Tool>
-      <Tool
-        disabled={log.firstSlot + SHOWN > log.lastSlot ? 'these are the newest slots' : null}
-        onClick={() => setWindow({ firstSlot: log.firstSlot + SHOWN })}
-      >
+      <Tool disabled={first + SHOWN > lastSlot ? 'these are the newest slots' : null} onClick={from(first + SHOWN)}>
         Later
       </Tool>
-      <Tool onClick={() => setWindow({ firstSlot: 0 })}>Newest</Tool>
+      <Tool onClick={from(0)}>Newest</Tool>
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { DataTable, type LabProps } from '../../../../ui/index.ts'
+import { DataTable, type LabProps, Section } from '../../../../ui/index.ts'
 import type { PaxosView, ServerView } from '../../view-model/view-types.ts'
 import { PHASES } from '../../narration/labels.ts'
 import { conditionOf } from '../describe.ts'
@@ -13,10 +13,9 @@ export function Servers(props: LabProps<PaxosView>) {
 function Rounds({ view }: { view: PaxosView }) {
   const rounds = view.servers.flatMap(({ id, rounds: own }) => own.map((round) => ({ id, ...round })))
   return (
-    <section className="section">
-      <h3 className="section-title">What the coordinators do</h3>
+    <Section title="What the coordinators do">
       {rounds.length === 0 && <p className="dim">Nothing now. A client’s request begins a ballot for its key.</p>}
-      <ul className="paxos-rounds">
+      <ul className="paxos-rounds plain-list stack">
         {rounds.map(({ id, client, text, ballot, phase, isForeign }) => (
           <li key={`${id} ${client} ${text}`}>
             <b>{id}</b> for {who(client)}: {text}
@@ -26,15 +25,14 @@ function Rounds({ view }: { view: PaxosView }) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   )
 }
 
 function Knowledge({ view, selected, onSelect }: LabProps<PaxosView>) {
   const isLog = view.mode === 'log'
   return (
-    <section className="section">
-      <h3 className="section-title">What each server knows</h3>
+    <Section title="What each server knows">
       <DataTable
         className="paxos-servers"
         rows={view.servers}
@@ -57,15 +55,13 @@ function Knowledge({ view, selected, onSelect }: LabProps<PaxosView>) {
         ]}
       />
       {isLog && <Store servers={view.servers} />}
-    </section>
+    </Section>
   )
 }
 
 /** Each server's store. They differ only while a server is behind. */
 function Store({ servers }: { servers: readonly ServerView[] }) {
-  const keys = [...new Set(servers.flatMap(({ data }) => data.map(({ key }) => key)))].toSorted((a, b) =>
-    a < b ? -1 : 1,
-  )
+  const keys = [...new Set(servers.flatMap(({ data }) => data.map(({ key }) => key)))].toSorted()
   if (keys.length === 0) return null
   return (
     <>

@@ -1,7 +1,6 @@
-import { listOf, type ProcessId, who, type WorldView } from '../../../../kit/index.ts'
+import { listOf, type ProcessId, who } from '../../../../kit/index.ts'
 import { Label, type Speech, StagePart } from '../../../../ui/index.ts'
-import type { PaxosView } from '../../view-model/view-types.ts'
-import type { Frame } from './frame.ts'
+import type { IslandProps } from './frame.ts'
 import { usePetition } from './Petitioner.tsx'
 import { mistakes } from '../../checks/mistakes.ts'
 
@@ -14,13 +13,7 @@ const PLAINER: Readonly<Record<string, string>> = {
 }
 
 /** Below the picture: the mistakes in force, and on a phone the client's words. */
-export function Footer(props: {
-  view: PaxosView
-  world: WorldView
-  frame: Frame
-  bottom: number
-  showsMistakes: boolean
-}) {
+export function Footer(props: IslandProps & { bottom: number; showsMistakes: boolean }) {
   const { view, frame, bottom, showsMistakes } = props
   const { width, height, style } = frame
   const petition = usePetition(view, props.world)
@@ -28,20 +21,17 @@ export function Footer(props: {
   const names = mistakes.flatMap(({ name, label }) =>
     view.mistakes.includes(label) ? (PLAINER[name] ?? label.toLowerCase()) : [],
   )
+  const warning = [`⚠\uFE0E Mistake: ${listOf(names)}`, `⚠\uFE0E ${names.length} mistakes`]
   return (
     <>
+      {' '}
       <rect y={height} width={width} height={bottom - height} fill="var(--stone)" />
       {style.petitionIn === 'footer' && view.mode !== 'keys' && petition !== null && (
         <Label {...place} y={height + FOOTER / 2} text={lineOf(petition)} color={petition.color} />
       )}
       {showsMistakes && (
         <StagePart name="mistakes">
-          <Label
-            {...place}
-            y={bottom - FOOTER / 2}
-            text={[`⚠\uFE0E Mistake: ${listOf(names)}`, `⚠\uFE0E ${names.length} mistakes`]}
-            color="var(--warn)"
-          />
+          <Label {...place} y={bottom - FOOTER / 2} text={warning} color="var(--warn)" />
         </StagePart>
       )}
     </>

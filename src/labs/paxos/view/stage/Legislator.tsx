@@ -41,7 +41,7 @@ export const Legislator = memoByValue(function Legislator(props: LegislatorProps
       <Presence>
         {(flag ?? dropped) !== null && !isDown && (
           <Appear key={(flag ?? dropped)?.text} x={isCramped ? 0 : size * 0.6} y={isCramped ? -size * 0.24 : 0}>
-            <Flags {...{ size, flag, isCramped }} dropped={isCramped ? null : dropped} />
+            <Flags {...props} />
           </Appear>
         )}
       </Presence>
@@ -54,28 +54,20 @@ export const Legislator = memoByValue(function Legislator(props: LegislatorProps
 })
 
 /** A pole with the proposed value at its top, and the abandoned one lowered. */
-function Flags({
-  size,
-  flag,
-  dropped,
-  isCramped,
-}: Required<Pick<LegislatorProps, 'size' | 'flag' | 'dropped' | 'isCramped'>>) {
-  if (flag === null && dropped === null) return null
+function Flags({ size, flag, dropped, isCramped }: LegislatorProps) {
+  const width = size * (isCramped ? 0.36 : 0.72)
+  if (!flag && isCramped) return null
   return (
     <>
       <Pole top={-size * 0.56} foot={size * 0.48} thickness={size * 0.04} />
-      {flag !== null && (
+      {flag && (
         <g transform={`translate(2 ${-size * 0.5})`}>
-          <Cloth
-            value={flag}
-            width={size * (isCramped ? 0.36 : 0.72)}
-            fontSize={Math.max(14, Math.round(size * 0.16))}
-          />
+          <Cloth value={flag} width={width} fontSize={Math.max(14, Math.round(size * 0.16))} />
         </g>
       )}
-      {dropped !== null && (
+      {dropped && !isCramped && (
         <g className="paxos-dropped" transform={`translate(2 ${size * 0.08})`}>
-          <Cloth value={dropped} width={size * 0.72} height={size * 0.32} fontSize={size < 110 ? 14 : 17} isVoid />
+          <Cloth value={dropped} width={width} height={size * 0.32} fontSize={size < 110 ? 14 : 17} isVoid />
         </g>
       )}
     </>

@@ -1,21 +1,24 @@
+import { range } from 'd3'
 import { useCallback, useState } from 'react'
 import type { Flying, ProcessId } from '../../../../kit/index.ts'
 import {
   gapsInRow,
   type LabProps,
+  type Layout,
   type Look,
   onDemand,
   type Placed as Standing,
-  type Layout,
   type Room,
   Scene,
   useInputs,
+  useLayout,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
 import type { Mode, PaxosConfig } from '../../protocol/config.ts'
 import type { PaxosView } from '../../view-model/view-types.ts'
-import { columnX, type Frame, frameOf } from './frame.ts'
+import { Timers } from './Assembly.tsx'
+import { columnX, type Frame, frameOf, type IslandProps } from './frame.ts'
 import { requestLook, useClaimants } from './keys/Claimants.tsx'
 import { type Claim, claimsOf, reportedVote } from '../../view-model/claims.ts'
 import { KeysScene } from './keys/KeysScene.tsx'
@@ -25,7 +28,6 @@ import { Footer, FOOTER } from './Footer.tsx'
 import { Losses } from './Losses.tsx'
 import { askerOf, lookOf, routeOf } from './messages.ts'
 import { Island } from './scenery/Island.tsx'
-import { Timers } from './Timers.tsx'
 import { ValueScene } from './value/ValueScene.tsx'
 import { type Places, placesAfter, type Wings, wingsOf } from './wings.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
@@ -61,14 +63,7 @@ function OnIsland(props: LabProps<PaxosView>) {
   const { mode } = view
   const isFree = props.guide !== 'beats'
   const showsMistakes = useShows('mistakes') && view.mistakes.length > 0
-  const wings = useWings(props)
-  const layout = useCallback(
-    (room: Room, processes: readonly Standing[]) => {
-      const lines = Number(showsMistakes) + Number(room.narrow && mode !== 'keys')
-      return layoutOf({ ...room, height: room.height - lines * FOOTER }, processes, mode, isFree, wings)
-    },
-    [mode, showsMistakes, isFree, wings],
-  )
+  const layout = useLayout(layoutOf, { mode, showsMistakes, hasScissors: isFree, wings: useWings(props) })
   // A pick lasts until the next ballot begins, or until a client asks for another key.
   const newest = view.ballots[0]?.ballot ?? claimsOf(view).find(({ outcome }) => outcome === null)?.key ?? null
   const [pick, setPick] = useState<{ id: string | null; newest: string | null }>({ id: null, newest })
@@ -86,17 +81,17 @@ function OnIsland(props: LabProps<PaxosView>) {
       layout={layout}
       least={least}
       island="none"
-      message={(flight, laid) =>
-        flight.held && !showsHeld ? null : messageOf(view, world.flights, flight, (laid as PaxosLayout).frame, claims)
+      message={(flight, { frame }) =>
+        flight.held && !showsHeld ? null : messageOf({ view, world, frame }, flight, claims)
       }
       under={({ frame }) => <Island frame={frame} mode={mode} />}
     >
-      {(laid, room) => (
+      {({ frame }, room) => (
         <>
-          <Figures {...{ view, world, dispatch }} frame={laid.frame} isFast={isFast} picked={pick.id} onPick={onPick} />
-          <Footer {...{ view, world, showsMistakes }} frame={laid.frame} bottom={room.height} />
-          {isFree && <Timers {...{ view, world }} frame={laid.frame} />}
-          <Losses lost={world.lost} now={props.cursor.now()} view={view} frame={laid.frame} />
+          <Figures {...{ view, world, frame, dispatch, isFast, onPick }} picked={pick.id} />
+          <Footer {...{ view, world, frame, showsMistakes }} bottom={room.height} />
+          {isFree && <Timers {...{ view, world, frame }} />}
+          <Losses {...{ view, world, frame }} now={props.cursor.now()} />
         </>
       )}
     </Scene>
@@ -105,15 +100,16 @@ function OnIsland(props: LabProps<PaxosView>) {
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 700, height: 350 })
 
+type Wishes = { mode: Mode; wings: Wings } & Record<'showsMistakes' | 'hasScissors', boolean>
+
 function layoutOf(
   room: Room,
+  { mode, wings, showsMistakes, hasScissors }: Wishes,
   processes: readonly Standing[],
-  mode: Mode,
-  hasScissors: boolean,
-  wings: Wings,
 ): PaxosLayout {
+  const footer = FOOTER * (Number(showsMistakes) + Number(room.narrow && mode !== 'keys'))
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const frame = frameOf(room, ids.length, mode, wings)
+  const frame = frameOf({ ...room, height: room.height - footer }, ids.length, mode, wings)
   const { size, headY } = frame
   const spot = { y: headY + size / 2, width: size, height: size }
   const y = mode !== 'keys' ? frame.footY + 10 : frame.footY + (room.narrow ? -14 : 34)
@@ -135,26 +131,17 @@ function cutRoomOf(frame: Frame, mode: Mode, count: number): Pick<Layout, 'area'
   if (mode !== 'keys') return { area: area(0, groundY), labels: [band(footY, groundY)] }
   if (wall === null) return { area: area(0, footY) }
   // The label goes to the foot of a wall, or above a server in the middle.
-  const gaps = Array.from({ length: count - 1 }, (_, i) => ({
-    ...band(0, headY),
-    x: columnX(frame, i + 0.5),
-    width: 20,
-  }))
+  const gaps = range(count - 1).map((i) => ({ ...band(0, headY), x: columnX(frame, i + 0.5), width: 20 }))
   return { area: area(wall.top, wall.bottom), labels: [band(headY, groundY), ...gaps] }
 }
 
 const LOG_HUES: Readonly<Record<string, number>> = { Accept: OPEN_HUE, Accepted: OPEN_HUE, Chosen: CHOSEN_HUE }
 
+const TRIP = ['from', 'to', 'sentAt', 'arrivesAt'] as const
 const HEART = 'M0 7C-13 -2 -5 -11 0 -4C5 -11 13 -2 0 7z'
 
 /** Heartbeats are small, and messages to a crashed server are grey. */
-function messageOf(
-  view: PaxosView,
-  all: readonly Flying[],
-  flight: Flying,
-  frame: Frame,
-  claims: readonly Claim[],
-): Look | null {
+function messageOf({ view, world, frame }: IslandProps, flight: Flying, claims: readonly Claim[]): Look | null {
   const isFutile = view.servers.some(({ id, status }) => id === flight.to && status === 'down')
   // The server's own badge explains this loss.
   if ('why' in flight && (isFutile || flight.why === 'down')) return null
@@ -163,15 +150,8 @@ function messageOf(
   if (flight.type === 'Heartbeat') return { route, icon: HEART, color: 'var(--blossom)' }
   const look = { route, ...(isFutile ? lookOf(flight, frame, null) : fullLook(view, flight, frame, claims)) }
   // Of messages that travel together, only one has a pill. The others lie under it.
-  const { from, to, sentAt, arrivesAt } = flight
-  const top = all.findLast(
-    (one) =>
-      one.from === from &&
-      one.to === to &&
-      one.sentAt === sentAt &&
-      one.arrivesAt === arrivesAt &&
-      one.type !== 'Heartbeat',
-  )
+  const isTogether = (one: Flying) => TRIP.every((field) => one[field] === flight[field])
+  const top = world.flights.findLast((one) => isTogether(one) && one.type !== 'Heartbeat')
   return top === undefined || top.id === flight.id ? look : { ...look, text: undefined }
 }
 

@@ -12,7 +12,7 @@ import {
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { winnersOf } from '../../view-model/ballots.ts'
 import type { ClientView, PaxosView } from '../../view-model/view-types.ts'
-import { clientXOf, type Frame } from './frame.ts'
+import { clientXOf, type Frame, type IslandProps } from './frame.ts'
 import { operationText } from '../../narration/labels.ts'
 
 /** The client that speaks, and its words. Under a workload they would flicker. */
@@ -52,7 +52,7 @@ export const useIsSwapped = (view: PaxosView, world: WorldView, { wings }: Frame
   wings[usePetition(view, world)?.client ?? ''] === 'right'
 
 /** One client at a time is drawn. With one value, servers also propose by themselves, so she waits for a request. */
-export function Petitioner({ view, world, frame }: { view: PaxosView; world: WorldView; frame: Frame }) {
+export function Petitioner({ view, world, frame }: IslandProps) {
   const { style, footY, size, font, side } = frame
   const petition = usePetition(view, world)
   const { client = 'c1', mood = 'calm', verdict } = petition ?? {}

@@ -1,4 +1,4 @@
-import { fitLine, hueColor, hueInk, Label } from '../../../../ui/index.ts'
+import { fitLine, hueColor, hueInk, Label, Plate } from '../../../../ui/index.ts'
 import type { Frame } from './frame.ts'
 
 interface RowHeadingsProps {
@@ -26,25 +26,18 @@ export function RowHeadings({ frame, pitch, title, verdict, count, joinsCount, s
   const note = style.countIn !== 'note' || pitch < 42 ? '' : fitLine([count, ''], side - x + 6, font.small)
   const hasSteps = steps.length > 0 && pitch >= 56 && side - (width - right) + 12 >= 2 * UNIT - 4
   const large = isTight || side < 230 ? 17 : pitch >= 90 ? font.large : 20
+  const outcome = style.countIn === 'verdict' && count && joinsCount ? `${verdict}: ${count}` : verdict
+  const rise = hasSteps ? 6 + large * 0.35 : note ? 3 + large * 0.35 : 0
+  const bold = { size: large, weight: 700 }
   return (
     <>
-      <Label text={title} className="paxos-carved" anchor="start" x={x} size={large} weight={700} />
-      <Label
-        text={style.countIn === 'verdict' && count && joinsCount ? `${verdict}: ${count}` : verdict}
-        className="paxos-verdict-mark"
-        anchor="end"
-        x={right}
-        y={hasSteps ? -6 - large * 0.35 : note ? -3 - large * 0.35 : 0}
-        size={large}
-        weight={700}
-      />
+      <Label {...bold} text={title} className="paxos-carved" anchor="start" x={x} />
+      <Label {...bold} text={outcome} className="paxos-verdict-mark" anchor="end" x={right} y={-rise} />
       <Label text={note} className="note" anchor="end" x={right} y={font.small * 0.65 + 1} size={font.small} />
-      {(hasSteps ? steps : []).map(({ text, hue }, k) => (
-        <g key={text} transform={`translate(${right + 4 - (steps.length - k) * UNIT} 2)`}>
-          <rect width={UNIT - 4} height={21} rx={10.5} fill={hueColor(hue)} />
-          <Label text={text} x={UNIT / 2 - 2} y={10} size={14} weight={640} color={hueInk(hue)} />
-        </g>
-      ))}
+      {(hasSteps ? steps : []).map(({ text, hue }, k) => {
+        const box = { x: right + 4 - (steps.length - k) * UNIT, y: 2, width: UNIT - 4, height: 21 }
+        return <Plate key={text} {...{ text, box }} rx={10.5} fill={hueColor(hue)} size={14} color={hueInk(hue)} />
+      })}
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { hueColor, hueInk, Label } from '../../../../ui/index.ts'
+import { type Box, hueColor, hueInk, Label, Stroke } from '../../../../ui/index.ts'
 import { fits } from './frame.ts'
 
 /** Tokens stand on the origin. They are at most this wide and high. */
@@ -27,6 +27,8 @@ export function Vase({ width: most, height: room, hue, verb, text, isOutline }: 
   const hasVerb = verb !== undefined && height >= 72 && width >= 70
   const fontSize = Math.max(14, Math.min(24, Math.round(height * 0.19)))
   const fill = isOutline ? 'var(--ink)' : hueInk(hue)
+  const y = hasVerb ? -height * 0.27 - fontSize * 0.35 : -height * 0.46
+  const words = { text: width < 60 ? [text, text.slice(0, 1)] : text, y }
   return (
     <>
       <g transform={`scale(${width / 100} ${height / 104})`}>
@@ -35,22 +37,15 @@ export function Vase({ width: most, height: room, hue, verb, text, isOutline }: 
         ) : (
           <>
             <ellipse rx={44} ry={5} fill="var(--scene-shade)" />
-            <path className="paxos-line" d={HANDLES} stroke={color} strokeWidth={6} />
+            <Stroke d={HANDLES} color={color} width={6} />
             <path d={BODY} fill={color} />
             <path d={SHADE} opacity={0.16} />
-            <path className="paxos-line" d={ZIGZAG} stroke="#fff" strokeWidth={1.8} opacity={0.55} />
+            <Stroke d={ZIGZAG} color="#fff" width={1.8} opacity={0.55} />
           </>
         )}
       </g>
       {hasVerb && <Label text={`${verb} `} y={-height * 0.5 - 5} size={height > 100 ? 16 : 14} color={fill} />}
-      <Label
-        text={width < 60 ? [text, text.slice(0, 1)] : text}
-        y={hasVerb ? -height * 0.27 - fontSize * 0.35 : -height * 0.46}
-        width={width * 0.9}
-        size={fontSize}
-        weight={700}
-        color={fill}
-      />
+      <Label {...words} width={width * 0.9} size={fontSize} weight={700} color={fill} />
     </>
   )
 }
@@ -74,6 +69,7 @@ export function Scroll({ width: most, height: room, hue, heading, verb, text, is
   )
   const hasSeal = (heading === undefined && height >= 36 + 24 * lines.length) || lines.length === 0
   const r = Math.max(6, height * 0.11)
+  const sealY = -height * (lines.length === 0 ? 0.55 : 0.24)
   const middle = -height * (hasSeal ? 0.6 : 0.5)
   return (
     <>
@@ -82,18 +78,14 @@ export function Scroll({ width: most, height: room, hue, heading, verb, text, is
         <Label
           key={line}
           text={line ?? ''}
-          className={line === heading ? 'paxos-carved' : undefined}
+          {...(line === heading && { className: 'paxos-carved', color: 'var(--clay-ink)' })}
           y={middle + (i - (lines.length - 1) / 2) * fontSize * 1.25}
           size={fontSize}
           weight={640}
-          color={line === heading ? 'var(--clay-ink)' : undefined}
         />
       ))}
       {hasSeal && (
-        <g
-          transform={`translate(0 ${-height * (lines.length === 0 ? 0.55 : 0.24)}) scale(${r / 10})`}
-          fill={hue === null ? 'var(--clay)' : hueColor(hue)}
-        >
+        <g transform={`translate(0 ${sealY}) scale(${r / 10})`} fill={hue === null ? 'var(--clay)' : hueColor(hue)}>
           <path d="M-3 0l-8 17 6 -1 3 5 2 -14 2 14 3 -5 6 1 -8 -17z" opacity={0.7} />
           <circle r={10} />
           <circle r={6} fill="none" stroke="#fff" strokeWidth={1.5} opacity={0.6} />
@@ -106,6 +98,7 @@ export function Scroll({ width: most, height: room, hue, heading, verb, text, is
 function Parchment(props: Pick<TokenProps, 'width' | 'height' | 'hue'> & { roll: number; isOutline: boolean }) {
   const { width, height, roll, hue, isOutline } = props
   const left = -width / 2
+  const color = hue === null ? 'var(--scene-wood)' : hueColor(hue)
   const sheet = { x: left + 2, y: roll / 2 - height, width: width - 4, height: height - roll }
   if (isOutline)
     return <rect {...sheet} rx={6} fill="var(--paper)" stroke="var(--clay)" strokeWidth={2} strokeDasharray="5 5" />
@@ -116,14 +109,7 @@ function Parchment(props: Pick<TokenProps, 'width' | 'height' | 'hue'> & { roll:
       {[left, -left - roll].map((x) => (
         <g key={x} transform={`translate(${x} ${-height})`}>
           <rect width={roll} height={height} rx={roll / 2} fill="var(--scene-wood-shade)" />
-          <rect
-            x={-1}
-            y={roll / 2}
-            width={roll + 2}
-            height={height - roll}
-            rx={2}
-            fill={hue === null ? 'var(--scene-wood)' : hueColor(hue)}
-          />
+          <rect x={-1} y={roll / 2} width={roll + 2} height={height - roll} rx={2} fill={color} />
         </g>
       ))}
     </>
@@ -134,25 +120,15 @@ function Parchment(props: Pick<TokenProps, 'width' | 'height' | 'hue'> & { roll:
 export function Barrier({ width, height: room }: Pick<TokenProps, 'width' | 'height'>) {
   const height = Math.min(room * 0.42, width * 0.5)
   const half = Math.min(width * 0.4, height * 1.1)
-  const fontSize = room > 90 ? 16 : 14
+  const rope = `M${-half} ${-height * 0.85}q${half} ${height * 0.9} ${2 * half} 0`
+  const posts = `M${-half} 0V${-height}M${half} 0V${-height}`
+  const text = [...(room > 90 && width > 200 ? ['closed by promise'] : []), 'closed', '']
   return (
-    <g className="paxos-line" strokeWidth={Math.max(2, height * 0.1)}>
-      <path d={`M${-half} ${-height * 0.85}q${half} ${height * 0.9} ${2 * half} 0`} stroke="var(--clay)" />
-      <path
-        d={`M${-half} 0V${-height}M${half} 0V${-height}`}
-        stroke="var(--scene-wood-shade)"
-        strokeWidth={Math.max(3, height * 0.14)}
-      />
-      {room > 48 && (
-        <Label
-          text={[...(room > 90 && width > 200 ? ['closed by promise'] : []), 'closed', '']}
-          className="note"
-          y={-height - 16}
-          width={width}
-          size={fontSize}
-        />
-      )}
-    </g>
+    <>
+      <Stroke d={rope} color="var(--clay)" width={Math.max(2, height * 0.1)} />
+      <Stroke d={posts} color="var(--scene-wood-shade)" width={Math.max(3, height * 0.14)} />
+      {room > 48 && <Label text={text} className="note" y={-height - 16} width={width} size={room > 90 ? 16 : 14} />}
+    </>
   )
 }
 
@@ -165,7 +141,8 @@ export function Plaque({ width: most, height: room, hue, verb, text }: TokenProp
   const notch = height * 0.14
   const hasVerb = height >= 56
   const fontSize = Math.max(14, Math.min(30, Math.round(height * 0.36)))
-  const fill = hueInk(hue)
+  const words = { width: width - 4, color: hueInk(hue) }
+  const y = top + height * (hasVerb ? 0.64 : 0.5)
   const outline = (inset: number) => {
     const across = width - 2 * (inset + notch)
     const down = height - 2 * (inset + notch)
@@ -174,26 +151,18 @@ export function Plaque({ width: most, height: room, hue, verb, text }: TokenProp
   }
   return (
     <>
-      <path
-        className="paxos-line"
-        d={`M${-width / 4} ${top}L0 ${nail}L${width / 4} ${top}`}
-        stroke="var(--scene-wood-shade)"
-        strokeWidth={2}
-      />
+      <Stroke d={`M${-width / 4} ${top}L0 ${nail}L${width / 4} ${top}`} color="var(--scene-wood-shade)" />
       <circle cy={nail} r={3.5} fill="var(--scene-wood-shade)" />
       <path d={outline(0)} transform="translate(2 4)" fill="var(--scene-shade)" />
       <path d={outline(0)} fill={hueColor(hue)} />
-      {hasVerb && <path className="paxos-line" d={outline(5)} stroke="#fff" strokeWidth={1.5} opacity={0.6} />}
-      {hasVerb && <Label text={[verb ?? '', '']} y={top + height * 0.36 - 5} width={width - 4} color={fill} />}
-      <Label
-        text={text}
-        className="paxos-carved"
-        y={top + height * (hasVerb ? 0.64 : 0.5)}
-        width={width - 4}
-        size={fontSize}
-        weight={700}
-        color={fill}
-      />
+      {hasVerb && <Stroke d={outline(5)} color="#fff" width={1.5} opacity={0.6} />}
+      {hasVerb && <Label {...words} text={[verb ?? '', '']} y={top + height * 0.36 - 5} />}
+      <Label {...words} text={text} className="paxos-carved" y={y} size={fontSize} weight={700} />
     </>
   )
 }
+
+/** Yellow light on what a story points out. */
+export const Spotlight = (box: Box) => (
+  <rect {...box} rx={14} fill="#ffd23f" fillOpacity={0.25} stroke="#e0a400" strokeWidth={2.5} />
+)

@@ -1,11 +1,15 @@
-import { clamp, type Room, type Size, textWidth } from '../../../../ui/index.ts'
+import { clamp, type LabProps, type Room, type Size, textWidth } from '../../../../ui/index.ts'
 import type { Mode } from '../../protocol/config.ts'
+import type { PaxosView } from '../../view-model/view-types.ts'
 import type { Wings } from './wings.ts'
 
 /** The stage from top to bottom: the sky, a row of servers, and the stonework that holds what they have on disk. */
 export interface Frame extends Grid, Parts {
   wings: Wings
 }
+
+/** What most parts of the island draw from. */
+export type IslandProps = Pick<LabProps<PaxosView>, 'view' | 'world'> & { frame: Frame }
 
 interface Grid extends Size {
   style: Style

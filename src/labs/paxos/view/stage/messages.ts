@@ -32,12 +32,8 @@ export function routeOf(frame: Frame, mode: Mode, ids: readonly ProcessId[], end
     const shift = Math.sign(b - a) * size * inward
     return swing({ x: a + shift, y }, { x: b - shift, y }, peak - y)
   }
-  if (mode !== 'keys')
-    return arc(
-      0.3 - 0.36 * far - 0.12 * lane,
-      footY + 11,
-      footY + 23 + (groundY - footY - 45) * Math.max(far, lane / 3),
-    )
+  const depth = (groundY - footY - 45) * Math.max(far, lane / 3)
+  if (mode !== 'keys') return arc(0.3 - 0.36 * far - 0.12 * lane, footY + 11, footY + 23 + depth)
   const rise = (headY - speechY) * (0.21 + 0.3 * far + (0.14 + 0.16 * far) * lane)
   const route = arc(0.5 - 0.2 * far - 0.17 * lane, headY + size * (0.05 - 0.15 * far - 0.15 * lane), headY - rise)
   // The stage finds a cut by its share of the width, so a message must cross at an even pace to end there.
@@ -101,11 +97,7 @@ export function lookOf(flight: Flying, frame: Frame, hue: number | null): Look {
   const hollow = REPLIES.has(flight.type)
   const text = fitLine(wordsOf(flight), frame.style.pillWidth, 15)
   if (flight.type.endsWith('Reject')) return { text, icon: ENVELOPE, color: 'var(--bad)' }
-  return {
-    text,
-    hollow,
-    icon: ENVELOPE,
-    color: hueColor(hue),
-    ink: hollow ? `color-mix(in srgb, ${hueColor(hue)} 55%, var(--ink))` : hueInk(hue),
-  }
+  const color = hueColor(hue)
+  const ink = hollow ? `color-mix(in srgb, ${color} 55%, var(--ink))` : hueInk(hue)
+  return { text, hollow, icon: ENVELOPE, color, ink }
 }

@@ -1,4 +1,4 @@
-import { hueColor, hueInk, Label, memoByValue } from '../../../../../ui/index.ts'
+import { hueColor, hueInk, Label, memoByValue, Plate } from '../../../../../ui/index.ts'
 import type { Progress } from './progress.ts'
 
 /** Cassandra's four round trips, in plain words and by name. */
@@ -22,14 +22,14 @@ interface ChecklistProps {
 function linesOf({ passed, earlier }: Progress) {
   const isFinishing = earlier?.isSaved === false
   const lines = STEPS.map(([words, term], i) => ({
-    words: [words] as string[],
+    text: [words] as string[],
     tooltip: `Cassandra calls this step “${term}”`,
     sign: i < passed ? '✓' : `${i + 1}`,
     isNow: i === passed && !isFinishing,
   }))
   if (earlier === undefined) return lines
   return lines.toSpliced(1, 0, {
-    words: [`Finish ${earlier.text}’s`, 'Finish old vote'],
+    text: [`Finish ${earlier.text}’s`, 'Finish old vote'],
     tooltip: 'A promise reported an earlier vote, which may have won',
     sign: isFinishing ? '→' : '✓',
     isNow: isFinishing,
@@ -46,6 +46,8 @@ export const Checklist = memoByValue(function Checklist({ progress, name, hue, p
   const step = Math.max(16, (4 * pitch) / lines.length)
   const hem = 1.1 * pitch + lines.length * step
   const state = failure === null ? `${Math.max(0, passed)} of 4 steps done` : `${failure} in step ${passed + 1}`
+  const title = round === null ? name : `${name}: ballot ${round}`
+  const words = { anchor: 'start', x: fontSize * 2.3 - half, width: 2 * half - fontSize * 2.3 } as const
   const ropes = `M${-half * 0.7} ${-drop}V0M${half * 0.7} ${-drop}V0`
   const cloth = `M${-half} 0H${half}V${hem}L0 ${hem + pitch / 2}L${-half} ${hem}z`
   return (
@@ -55,41 +57,18 @@ export const Checklist = memoByValue(function Checklist({ progress, name, hue, p
       <path d={cloth} fill="var(--paper)" />
       <rect x={-half} width={2 * half} height={pitch} fill={hueColor(hue)} />
       <rect x={-half - 8} y={-6} width={2 * half + 16} height={8} rx={4} fill="var(--scene-wood)" />
-      <Label
-        text={round === null ? name : `${name}: ballot ${round}`}
-        y={y + 1}
-        width={2 * half - 8}
-        size={fontSize}
-        weight={700}
-        color={hueInk(hue)}
-      />
-      {lines.map(({ words, tooltip, sign, isNow }, i) => {
+      <Label text={title} y={y + 1} width={2 * half - 8} size={fontSize} weight={700} color={hueInk(hue)} />
+      {lines.map(({ text, tooltip, sign, isNow }, i) => {
         const isFailed = isNow && failure !== null
         const fill = isFailed ? 'var(--notice)' : isNow || sign === '✓' ? 'var(--ink)' : 'var(--dim)'
-        const text = { y, size: fontSize, color: fill }
+        const line = { y, size: fontSize, color: fill }
         const tint = `color-mix(in srgb, ${isFailed ? 'var(--notice)' : hueColor(hue)} ${isFailed ? 10 : 22}%, var(--paper))`
         return (
           <g key={tooltip} transform={`translate(0 ${0.62 * pitch + (i + 0.5) * step})`}>
             <title>{tooltip}</title>
-            {isNow && (
-              <rect
-                x={6 - half}
-                y={(pitch - step) / 2 + 2}
-                width={2 * half - 12}
-                height={step - 4}
-                rx={7}
-                fill={tint}
-              />
-            )}
-            <Label {...text} text={isFailed ? '✕' : sign} x={fontSize * 1.3 - half} weight={640} />
-            <Label
-              {...text}
-              text={isFailed ? failure : words}
-              anchor="start"
-              x={fontSize * 2.3 - half}
-              width={2 * half - fontSize * 2.3}
-              weight={isNow ? 640 : 400}
-            />
+            {isNow && <Plate y={y} width={2 * half - 12} height={step - 4} rx={7} fill={tint} />}
+            <Label {...line} text={isFailed ? '✕' : sign} x={fontSize * 1.3 - half} weight={640} />
+            <Label {...line} {...words} text={isFailed ? failure : text} weight={isNow ? 640 : 400} />
           </g>
         )
       })}

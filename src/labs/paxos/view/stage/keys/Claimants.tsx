@@ -5,6 +5,7 @@ import {
   type Look,
   type Mood,
   Person,
+  type Point,
   Presence,
   SpeechBubble,
   useShows,
@@ -39,6 +40,7 @@ export function Claimants({ view, frame, claims, flights, current }: ClaimantsPr
   const places = placesOf(frame, onePerPerson(claims, view.requests))
   const { speechOf, speakerOf } = useSpeeches(wordingOf(view, flights), { isLasting: true })
   const showsLists = useShows('checklists') && frame.checklistX !== null
+  const font = frame.font.normal
   const about = places.filter(({ claim }) => claim.key === current)
   const speakers = [true, false].map((side) => {
     const own = about.filter(({ isLeft }) => isLeft === side)
@@ -63,13 +65,7 @@ export function Claimants({ view, frame, claims, flights, current }: ClaimantsPr
             <Appear key={claim.id} x={x} y={y}>
               <g role="img" aria-label={`${name}: ${says}`}>
                 <Person {...{ size, hue, mood }} who={name} facing={isLeft ? 'right' : 'left'} />
-                <Label
-                  text={name}
-                  y={frame.font.normal * 0.65 + 4}
-                  size={frame.font.normal}
-                  width={size * 0.66}
-                  weight={660}
-                />
+                <Label text={name} y={font * 0.65 + 4} size={font} width={size * 0.66} weight={660} />
                 {speech && <SpeechBubble {...bubbleAt(frame, place)} {...{ hue, speech }} />}
               </g>
             </Appear>
@@ -97,22 +93,15 @@ function wordingOf(view: PaxosView, flights: readonly Flying[]): Wording<Claim> 
   }
 }
 
-function listOf(
-  { speechY, side, width, isTight, checklistX: x }: Frame,
-  { claim, y, size, isLeft }: Place,
-  progress: Progress | null,
-) {
+function listOf(frame: Frame, { claim, y, size, isLeft }: Place, progress: Progress | null) {
+  const { speechY, side, width, isTight, checklistX: x } = frame
   const top = speechY * (isTight ? 0.3 : 0.4)
   const pitch = Math.min(38, side * 0.138, (y - size - (isTight ? 46 : 76) - top) / 5.5)
+  if (x === null || progress === null || progress.passed < 0 || pitch < 16) return null
   return (
-    x !== null &&
-    progress &&
-    progress.passed >= 0 &&
-    pitch >= 16 && (
-      <Appear key={`steps ${isLeft}`} x={isLeft ? x : width - x} y={top}>
-        <Checklist {...{ progress, pitch }} name={claim.name} hue={claim.hue} drop={top - speechY * 0.13} />
-      </Appear>
-    )
+    <Appear key={`steps ${isLeft}`} x={isLeft ? x : width - x} y={top}>
+      <Checklist {...{ progress, pitch }} name={claim.name} hue={claim.hue} drop={top - speechY * 0.13} />
+    </Appear>
   )
 }
 
@@ -148,28 +137,17 @@ export function requestLook(view: PaxosView, flight: Flying, frame: Frame, claim
   const [client, server] = isRequest ? [flight.from, flight.to] : [flight.to, flight.from]
   const claim = claims.find(({ id }) => id === client)
   const place = placesOf(frame, onePerPerson(claims, view.requests)).find((one) => one.claim.name === claim?.name)
-  const x = columnX(
-    frame,
-    view.servers.findIndex(({ id }) => id === server),
-  )
+  const column = view.servers.findIndex(({ id }) => id === server)
+  const x = columnX(frame, column)
   const from = place ?? { x: x < frame.width / 2 ? 0 : frame.width, y: frame.groundY, size: 0 }
   const way = Math.sign(x - from.x)
   const mouth = { x: from.x + way * from.size * 0.06, y: from.y - from.size * 1.04 }
   const ear = { x: x - way * frame.size * 0.62, y: frame.footY - frame.size * 0.66 }
+  const look = lookOf(flight, frame, claim?.hue ?? null)
+  const routeTo = (end: Point, depth: number) => (isRequest ? swing(mouth, end, depth) : swing(end, mouth, depth))
   // On a phone the pedestals are in the way, and the person's bubble has the words.
-  if (frame.style.requestsTo === 'pedestal') {
-    const base = { x, y: frame.groundY + 6 }
-    return {
-      ...lookOf(flight, frame, claim?.hue ?? null),
-      text: undefined,
-      route: isRequest ? swing(mouth, base, 0) : swing(base, mouth, 0),
-    }
-  }
-  const look = {
-    ...lookOf(flight, frame, claim?.hue ?? null),
-    route: isRequest ? swing(mouth, ear, -from.size * 0.2) : swing(ear, mouth, -from.size * 0.2),
-  }
-  return isRequest && claim?.isPerson
-    ? { ...look, text: frame.isTight ? `@${claim.key}` : `I want @${claim.key}` }
-    : look
+  if (frame.style.requestsTo === 'pedestal')
+    return { ...look, text: undefined, route: routeTo({ x, y: frame.groundY + 6 }, 0) }
+  const wish = isRequest && claim?.isPerson && { text: frame.isTight ? `@${claim.key}` : `I want @${claim.key}` }
+  return { ...look, ...wish, route: routeTo(ear, -from.size * 0.2) }
 }

@@ -16,17 +16,8 @@ export function History(props: LabProps<PaxosView>) {
     const open = outcome.type === 'unknown' && ({ from: to, to: Infinity, look: 'dashed', color, text: OPEN } as const)
     return { id: `${client} ${from}`, name: text, spans: [{ from, to, color }, open] }
   })
-  const domain = [requests[0]?.from ?? 0, props.at] as const
-  return (
-    <TimeStage
-      of={props}
-      label="The requests over time"
-      className="paxos"
-      part="history"
-      {...{ lanes, domain }}
-      ticks={[]}
-    />
-  )
+  const chart = { lanes, domain: [requests[0]?.from ?? 0, props.at], ticks: [] } as const
+  return <TimeStage of={props} label="The requests over time" className="paxos" part="history" {...chart} />
 }
 
 function wordsOf({ client, what, outcome }: PaxosView['requests'][number]): { text: string; hue: number | null } {

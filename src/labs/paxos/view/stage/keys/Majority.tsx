@@ -1,17 +1,12 @@
 import { Label } from '../../../../../ui/index.ts'
 import { compareBallots } from '../../../view-model/ballots.ts'
-import type { KeyView, PaxosView } from '../../../view-model/view-types.ts'
-import { columnX, type Frame } from '../frame.ts'
+import type { KeyView } from '../../../view-model/view-types.ts'
+import { columnX, type IslandProps } from '../frame.ts'
 import { claimsOf } from '../../../view-model/claims.ts'
-
-interface MajorityProps {
-  view: PaxosView
-  frame: Frame
-  replicas: KeyView['replicas']
-}
+import { Spotlight } from '../Tokens.tsx'
 
 /** Highlights the quorum of a serial read, if its ballot is the newest and the servers that promised it are adjacent. */
-export function Majority({ view, frame, replicas }: MajorityProps) {
+export function Majority({ view, frame, replicas }: Omit<IslandProps, 'world'> & Pick<KeyView, 'replicas'>) {
   const newest = replicas
     .flatMap(({ promised }) => promised ?? [])
     .toSorted(compareBallots)
@@ -24,30 +19,16 @@ export function Majority({ view, frame, replicas }: MajorityProps) {
   const { step, size, headY, groundY, font } = frame
   const top = headY - size * 0.3
   const room = step - size * 1.2
+  const words = { x: columnX(frame, first + 0.5), y: headY + size * 0.6, width: room, size: font.large + 2 }
   return (
     <g data-stage-part="majority">
-      <rect
+      <Spotlight
         x={columnX(frame, first - 0.47)}
         y={top}
         width={(columns.length - 0.06) * step}
         height={groundY - top}
-        rx={14}
-        fill="#ffd23f"
-        fillOpacity={0.25}
-        stroke="#e0a400"
-        strokeWidth={2.5}
       />
-      {room > 90 && (
-        <Label
-          text={`${reader.name}’s\nmajority`}
-          x={columnX(frame, first + 0.5)}
-          y={headY + size * 0.6}
-          lines={2}
-          size={font.large + 2}
-          width={room}
-          weight={700}
-        />
-      )}
+      {room > 90 && <Label {...words} text={`${reader.name}’s\nmajority`} lines={2} weight={700} />}
     </g>
   )
 }

@@ -32,28 +32,20 @@ export const Pedestal = memoByValue(function Pedestal(props: PedestalProps) {
   const [cap, base, lip] = isTight ? [9, 26, 3] : [16, 34, 9]
   const niche = { width: 2 * half - 2 * cap * (half > 40 ? 1 : 0.3), height: height - cap * 1.6 - base }
   const size = { width: niche.width - (isTight ? 4 : 36), height: niche.height - cap * 1.3, hue }
-  const plate = { width: 2 * half, size: font.small, weight: 640 }
-  const slab = (y: number, thickness: number) => ({
-    x: -half - lip,
-    y,
-    width: 2 * (half + lip),
-    height: thickness,
-    rx: 3,
-  })
+  const plate = { y: height - base / 2 - 1.5, width: 2 * half, size: font.small, weight: 640 }
+  const slab = { x: -half - lip, width: 2 * (half + lip), rx: 3 }
+  const hollow = { ...niche, x: -niche.width / 2, y: cap * 1.6, rx: cap * 0.6, fill: 'var(--stone-shade)' }
+  const label = `On the disk of ${id}: ${kind} ${text}`
   return (
-    <g
-      role="img"
-      aria-label={`On the disk of ${id}: ${kind} ${text}`}
-      transform={`translate(${columnX(frame, column)} ${footY})`}
-    >
+    <g role="img" aria-label={label} transform={`translate(${columnX(frame, column)} ${footY})`}>
       {round !== null && <title>{`${kind} in ballot ${round}`}</title>}
       <ellipse cy={height} rx={half * 1.25} ry={cap / 2} fill="var(--scene-shade)" />
       <rect x={-half} width={2 * half} height={height} {...MARBLE} />
       <path d={`M${half} 0v${height}h${-cap / 2}V${cap * 1.25}H${-half}V0z`} fill="var(--stone)" />
-      <rect {...slab(0, cap)} {...MARBLE} />
-      <rect x={-niche.width / 2} y={cap * 1.6} {...niche} rx={cap * 0.6} fill="var(--stone-shade)" />
-      <rect {...slab(height - base, base)} {...MARBLE} />
-      <rect {...slab(height - 5, 5)} fill="var(--stone-shade)" />
+      <rect {...slab} height={cap} {...MARBLE} />
+      <rect {...hollow} />
+      <rect {...slab} y={height - base} height={base} {...MARBLE} />
+      <rect {...slab} y={height - 5} height={5} fill="var(--stone-shade)" />
       <Presence>
         <Appear key={`${kind} ${text} ${name}`} x={0} y={height - base - 3}>
           {kind === 'promised' && (
@@ -66,15 +58,11 @@ export const Pedestal = memoByValue(function Pedestal(props: PedestalProps) {
           )}
         </Appear>
       </Presence>
-      {isDown && (
-        <rect x={-niche.width / 2} y={cap * 1.6} {...niche} rx={cap * 0.6} fill="var(--stone-shade)" opacity={0.55} />
-      )}
+      {isDown && <rect {...hollow} opacity={0.55} />}
       {isDown && frame.style.crashLabelAt === 'pedestal' && (
         <Label text="crashed" color="var(--fault)" y={height + font.normal * 1.15} size={font.normal} weight={640} />
       )}
-      {name !== null && (
-        <Label text={[...plateOf(name, holding, blank), name, '']} y={height - base / 2 - 1.5} {...plate} />
-      )}
+      {name !== null && <Label text={[...plateOf(name, holding, blank), name, '']} {...plate} />}
     </g>
   )
 })

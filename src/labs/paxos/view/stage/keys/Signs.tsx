@@ -1,4 +1,4 @@
-import { Appear, hueColor, hueInk, Label, Mark, Marks, memoByValue, Presence } from '../../../../../ui/index.ts'
+import { Appear, hueColor, hueInk, inset, Label, Mark, Marks, memoByValue, Presence } from '../../../../../ui/index.ts'
 import type { Frame } from '../frame.ts'
 import type { Tag } from '../../../view-model/claims.ts'
 
@@ -22,18 +22,7 @@ export const Signs = memoByValue(function Signs({ frame, tags, current, onPick }
       <Presence>
         {shown.map((tag, i) => (
           <Appear key={tag.key} x={width / 2 + (i - (shown.length - 1) / 2) * pitch} y={0}>
-            <Mark
-              id={tag.key}
-              label={`${tag.key}: ${tag.says}`}
-              selected={tag.key === current}
-              onPress={() => onPick(tag.key)}
-            >
-              <Sign
-                {...{ frame, tag }}
-                width={pitch * (tag.key === current ? 0.92 : 0.66)}
-                isAside={tag.key !== current}
-              />
-            </Mark>
+            <Sign {...{ frame, tag, pitch, onPick }} isAside={tag.key !== current} />
           </Appear>
         ))}
       </Presence>
@@ -41,7 +30,10 @@ export const Signs = memoByValue(function Signs({ frame, tags, current, onPick }
   )
 })
 
-function Sign({ frame, tag, width, isAside }: { frame: Frame; tag: Tag; width: number; isAside: boolean }) {
+type SignProps = Pick<SignsProps, 'frame' | 'onPick'> & { tag: Tag; pitch: number; isAside: boolean }
+
+function Sign({ frame, tag, pitch, isAside, onPick }: SignProps) {
+  const width = pitch * (isAside ? 0.66 : 0.92)
   const { key, kind, state, says, hue } = tag
   const { speechY, font } = frame
   const top = speechY * 0.24
@@ -51,37 +43,18 @@ function Sign({ frame, tag, width, isAside }: { frame: Frame; tag: Tag; width: n
   const isFull = !isAside && (state === 'taken' || state === 'clash')
   const color = state === 'clash' ? 'var(--bad)' : hueColor(hue)
   const face = `color-mix(in srgb, ${color} ${isFull ? 100 : state === 'free' ? 0 : 18}%, var(--panel))`
-  const fill = !isFull ? 'var(--ink)' : state === 'clash' ? 'var(--on-strong)' : hueInk(hue)
+  const ink = !isFull ? 'var(--ink)' : state === 'clash' ? 'var(--on-strong)' : hueInk(hue)
+  const board = { x: -width / 2, y: top, width, height }
+  const chains = `M${-width / 3} ${top / 2}V${top}M${width / 3} ${top / 2}V${top}`
+  const name = { y: top + height * 0.49 - size * 0.35, width: width - 3 * rim, size, weight: 700 }
+  const note = { y: top + height * 0.8 - 5, width: width - 2 * rim, size: isAside ? font.small : font.normal }
   return (
-    <>
-      <path
-        d={`M${-width / 3} ${top / 2}V${top}M${width / 3} ${top / 2}V${top}`}
-        stroke="var(--scene-wood-shade)"
-        strokeWidth={4}
-      />
-      <rect x={-width / 2} y={top} {...{ width, height }} rx={2 * rim} fill="var(--scene-wood)" />
-      <rect
-        className="paxos-tinted"
-        {...{ x: rim - width / 2, y: top + rim, width: width - 2 * rim, height: height - 2 * rim, rx: rim }}
-        style={{ fill: face }}
-      />
-      <Label
-        text={kind === 'username' ? `@${key}` : key}
-        className="paxos-carved"
-        y={top + height * 0.49 - size * 0.35}
-        width={width - 3 * rim}
-        size={size}
-        weight={700}
-        color={fill}
-      />
-      <Label
-        text={says}
-        y={top + height * 0.8 - 5}
-        width={width - 2 * rim}
-        size={isAside ? font.small : font.normal}
-        weight={640}
-        color={fill}
-      />
-    </>
+    <Mark id={key} label={`${key}: ${says}`} selected={!isAside} onPress={() => onPick(key)}>
+      <path d={chains} stroke="var(--scene-wood-shade)" strokeWidth={4} />
+      <rect {...board} rx={2 * rim} fill="var(--scene-wood)" />
+      <rect className="paxos-tinted" {...inset(board, rim)} rx={rim} style={{ fill: face }} />
+      <Label {...name} text={kind === 'username' ? `@${key}` : key} className="paxos-carved" color={ink} />
+      <Label {...note} text={says} weight={640} color={ink} />
+    </Mark>
   )
 }

@@ -1,4 +1,5 @@
-import { Mark, Marks } from '../../../../../ui/index.ts'
+import { capitalize } from '../../../../../kit/index.ts'
+import { Mark, Marks, Stroke } from '../../../../../ui/index.ts'
 import type { Frame } from '../frame.ts'
 
 const BULB = 'M-8 12c0 -8 -9 -10 -9 -21a17 17 0 0 1 34 0c0 11 -9 13 -9 21z'
@@ -10,7 +11,7 @@ const bulb = (isLit: boolean) => (
     <path d={BULB} fill={isLit ? LIGHT : '#8e98ab'} />
     <path d="M8 12c0 -8 9 -10 9 -21a17 17 0 0 0 -12 -16q10 14 -2 37z" opacity={0.12} />
     <path d="M-8 14h16v6l-4 5h-8l-4 -5z" fill="#5c667a" />
-    {isLit && <path className="paxos-line" d={RAYS} stroke={LIGHT} strokeWidth={3.5} />}
+    {isLit && <Stroke d={RAYS} color={LIGHT} width={3.5} />}
   </>
 )
 
@@ -54,6 +55,7 @@ export function Home({ frame, isLeft, isLit, isOpen, onWrite }: HomeProps) {
       </g>
     )
   const { x, scale } = house
+  const next = isOpen ? 'shut' : 'open'
   return (
     <Marks
       ids={['lamp', 'door']}
@@ -66,35 +68,22 @@ export function Home({ frame, isLeft, isLit, isOpen, onWrite }: HomeProps) {
       <path d="M-68 -122v-17h112v17zM-88 0v-114q0 -10 10 -10h156q10 0 10 10v114z" fill="var(--plaster)" />
       <path d="M72 0v-124h6q10 0 10 10v114zM-68 -124v-5h98v-10h14v15zM-88 0v-7h160v7z" fill="var(--plaster-shade)" />
       <Lamp isLit={isLit} onWrite={onWrite} />
-      <Mark
-        id="door"
-        label={`${isOpen ? 'Shut' : 'Open'} the door`}
-        onPress={() => onWrite('door', isOpen ? 'shut' : 'open')}
-      >
+      <Mark id="door" label={`${capitalize(next)} the door`} onPress={() => onWrite('door', next)}>
         <g transform="translate(38 -39) scale(1.4 1.5)">{door(isOpen, isLit ? '#ffe38f' : undefined)}</g>
       </Mark>
     </Marks>
   )
 }
 
-const Lamp = ({ isLit, onWrite }: Pick<HomeProps, 'isLit' | 'onWrite'>) => (
-  <Mark
-    id="lamp"
-    label={`Switch the lamp ${isLit ? 'off' : 'on'}`}
-    onPress={() => onWrite('lamp', isLit ? 'off' : 'on')}
-  >
-    <rect x={-74} y={-102} width={74} height={72} rx={8} fill="var(--dome)" />
-    <rect
-      className="paxos-tinted"
-      x={-68}
-      y={-96}
-      width={62}
-      height={60}
-      rx={4}
-      style={{ fill: isLit ? '#fff5cc' : '#27324a' }}
-    />
-    <g transform="translate(-41 -64) scale(.86)">{bulb(isLit)}</g>
-    <path className="paxos-line" d="M-14 -96v40" stroke={LIGHT} strokeWidth={1.5} />
-    <circle cx={-14} cy={-52} r={4} fill={LIGHT} />
-  </Mark>
-)
+function Lamp({ isLit, onWrite }: Pick<HomeProps, 'isLit' | 'onWrite'>) {
+  const [next, fill] = isLit ? ['off', '#fff5cc'] : ['on', '#27324a']
+  return (
+    <Mark id="lamp" label={`Switch the lamp ${next}`} onPress={() => onWrite('lamp', next)}>
+      <rect x={-74} y={-102} width={74} height={72} rx={8} fill="var(--dome)" />
+      <rect className="paxos-tinted" x={-68} y={-96} width={62} height={60} rx={4} style={{ fill }} />
+      <g transform="translate(-41 -64) scale(.86)">{bulb(isLit)}</g>
+      <Stroke d="M-14 -96v40" color={LIGHT} width={1.5} />
+      <circle cx={-14} cy={-52} r={4} fill={LIGHT} />
+    </Mark>
+  )
+}

@@ -1,4 +1,4 @@
-import { Appear, hueColor, Label, LogCell, memoByValue, Presence, useShows } from '../../../../../ui/index.ts'
+import { Appear, hueColor, Label, LogCell, memoByValue, Plate, Presence, useShows } from '../../../../../ui/index.ts'
 import type { SlotView } from '../../../view-model/view-types.ts'
 import { columnX, type Frame } from '../frame.ts'
 import { hasPictogram, Pictogram } from './Home.tsx'
@@ -8,14 +8,11 @@ export interface Line extends Pick<SlotView, 'slot' | 'kind' | 'text' | 'round'>
   mark: 'vote' | 'tick' | 'cross' | null
 }
 
-/** Where the lines of every ledger are, and the thickness of its roll. */
-export interface Ruling {
+interface LedgerProps {
+  /** Where the lines of every ledger are, and the thickness of its roll. */
   top: number
   pitch: number
   roll: number
-}
-
-interface LedgerProps extends Ruling {
   frame: Frame
   column: number
   lines: readonly Line[]
@@ -25,72 +22,41 @@ interface LedgerProps extends Ruling {
 }
 
 /** A server's log, on a scroll that hangs down the wall. The ribbon along it is the promise for all slots. */
-export const Ledger = memoByValue(function Ledger({
-  frame,
-  column,
-  lines,
-  leader,
-  isDown,
-  top,
-  pitch,
-  roll,
-}: LedgerProps) {
+export const Ledger = memoByValue(function Ledger(props: LedgerProps) {
+  const { frame, column, lines, leader, isDown, top, pitch, roll } = props
   const { step, groundY } = frame
-  const width = widthIn(frame)
+  const width = Math.min(250, step - (step > 130 ? 38 : 8))
   const end = top + pitch * lines.length + 4
   const ribbon = width > 150 ? 22 : 6
+  const entry = { frame, width: width - ribbon - (step > 130 ? 16 : 2), height: pitch - (pitch > 50 ? 10 : 4) }
+  const inscription = { x: ribbon / 2 + 3, width: width - ribbon - 16, size: frame.isTight ? 14 : 15, weight: 620 }
+  const sheet = { x: -width / 2, y: groundY + 8, width, height: end - groundY - 8 }
   return (
     <g transform={`translate(${columnX(frame, column)} 0)`}>
       <Sheet top={groundY} knob={step > 130 ? 7 : 3} {...{ end, width, roll }} />
       <Presence>
         {lines.map((line, i) => (
           <Appear key={`${line.slot} ${line.text}`} x={ribbon / 2} y={top + (i + 0.5) * pitch}>
-            <Entry
-              {...line}
-              frame={frame}
-              width={width - ribbon - (step > 130 ? 16 : 2)}
-              height={pitch - (pitch > 50 ? 10 : 4)}
-            />
+            <Entry {...line} {...entry} />
           </Appear>
         ))}
         {leader !== null && (
           <Appear key={leader.id} x={0} y={end + roll / 2}>
             <title>{`Promised ballot ${leader.round}`}</title>
             <Ribbon {...{ width, roll }} hue={leader.hue} length={end + roll / 2 - groundY - 8} />
-            <Inscription
-              leader={leader}
-              x={ribbon / 2 + 3}
-              width={width - ribbon - 16}
-              fontSize={frame.isTight ? 14 : 15}
-            />
+            <Label {...inscription} text={promiseText(leader)} />
           </Appear>
         )}
       </Presence>
-      {isDown && (
-        <rect
-          x={-width / 2}
-          y={groundY + 8}
-          width={width}
-          height={end - groundY - 8}
-          fill="var(--paper-grey)"
-          opacity={0.55}
-        />
-      )}
+      {isDown && <rect {...sheet} fill="var(--paper-grey)" opacity={0.55} />}
     </g>
   )
 })
 
-function Inscription(
-  props: { leader: NonNullable<LedgerProps['leader']> } & Record<'x' | 'width' | 'fontSize', number>,
-) {
-  const { leader, x, width, fontSize } = props
-  const { id, hue, round } = leader
-  const texts =
-    hue === null
-      ? [`promised ballot ${round}`, `ballot ${round}`, 'old']
-      : [`all slots promised to ${id}`, `promised to ${id}`, `promise: ${id}`, `for ${id}`, id, '']
-  return <Label text={texts} {...{ x, width }} size={fontSize} weight={620} />
-}
+const promiseText = ({ id, hue, round }: NonNullable<LedgerProps['leader']>) =>
+  hue === null
+    ? [`promised ballot ${round}`, `ballot ${round}`, 'old']
+    : [`all slots promised to ${id}`, `promised to ${id}`, `promise: ${id}`, `for ${id}`, id, '']
 
 function Sheet({ top, end, width, roll, knob }: Record<'top' | 'end' | 'width' | 'roll' | 'knob', number>) {
   const left = -width / 2
@@ -122,12 +88,10 @@ function Ribbon({ width, roll, length, hue }: Record<'width' | 'roll' | 'length'
   )
 }
 
-const widthIn = ({ step }: Frame): number => Math.min(250, step - (step > 130 ? 38 : 8))
-
 /** A vote is dashed, and a command that is known to be chosen is solid. It gets its tick when it is executed. */
 function Entry(props: Line & { frame: Frame; width: number; height: number }) {
   const { frame, slot, kind, text, round, mark, width, height } = props
-  const box = { x: -width / 2, y: -height / 2, width, height, rx: 7 }
+  const outline = { width, height, rx: 7, fill: 'none' }
   const suffix = useShows('rounds', false) && mark === 'vote' && round !== null ? `, ballot ${round}` : ''
   const tick = mark === 'tick' && kind !== 'chosen' && width > 70 ? '✓\u00A0' : ''
   const icon = suffix === '' && hasPictogram(text) && width >= 220 ? Math.min(30, height - 8) : 0
@@ -135,7 +99,7 @@ function Entry(props: Line & { frame: Frame; width: number; height: number }) {
     <g className="paxos-entry" data-kind={kind}>
       {mark === null ? (
         <>
-          <rect className="paxos-line" {...box} stroke="var(--paper-shade)" strokeWidth={1.5} strokeDasharray="5 6" />
+          <Plate {...outline} stroke="var(--paper-shade)" strokeWidth={1.5} dashed />
           {frame.style.slotNameIn === 'cell' && (
             <Label text={[`slot ${slot}`, '']} className="note" width={width - 4} size={frame.font.small} />
           )}
@@ -150,7 +114,7 @@ function Entry(props: Line & { frame: Frame; width: number; height: number }) {
           {...{ width, height: Math.min(40, height) }}
         />
       )}
-      {mark === 'cross' && <rect className="paxos-line" {...box} stroke="var(--bad)" strokeWidth={4} />}
+      {mark === 'cross' && <Plate {...outline} stroke="var(--bad)" strokeWidth={4} />}
       {icon > 0 && <Pictogram command={text} x={23 - width / 2} size={icon} />}
     </g>
   )

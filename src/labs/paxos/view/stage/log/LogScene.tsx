@@ -59,11 +59,8 @@ export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
         {slots.map((slot, i) => (
           <SlotRow
             key={slot.slot}
-            {...{ frame, pitch }}
+            {...{ frame, pitch, slot }}
             {...verdictOf(view, slot, showsCosts)}
-            slot={slot.slot}
-            text={slot.text}
-            round={slot.round}
             y={top + (i + 0.5) * pitch}
           />
         ))}
@@ -92,28 +89,25 @@ function lineOf(all: Slot, column: number, isDown: boolean): Line {
   return { slot, kind, text, round, mark: kind === 'empty' ? null : isTicked ? 'tick' : 'vote' }
 }
 
-interface SlotRowProps extends ReturnType<typeof verdictOf>, Pick<Slot, 'slot' | 'text' | 'round'> {
+interface SlotRowProps extends ReturnType<typeof verdictOf> {
+  slot: Slot
   frame: Frame
   y: number
   pitch: number
 }
 
 const SlotRow = memoByValue(function SlotRow(props: SlotRowProps) {
-  const { frame, y, pitch, slot, text, round, state, verdict, count, trips } = props
+  const { frame, y, pitch, state, verdict, count, trips } = props
+  const { slot, text, round } = props.slot
   const steps = [
     { text: 'promises', hue: hueOfRound(round) },
     { text: 'votes', hue: OPEN_HUE },
   ].slice(2 - trips)
   const outcome = useShows('verdicts') ? { verdict, count } : { verdict: '', count: '' }
   const title = `Slot ${slot}`
+  const label = `${title}: ${text || 'empty'} ${state === 'chosen' ? `✓ chosen. ${verdict}` : verdict}`
   return (
-    <g
-      transform={`translate(0 ${y})`}
-      data-row={title}
-      data-state={state}
-      role="img"
-      aria-label={`${title}: ${text || 'empty'} ${state === 'chosen' ? `✓ chosen. ${verdict}` : verdict}`}
-    >
+    <g transform={`translate(0 ${y})`} data-row={title} data-state={state} role="img" aria-label={label}>
       {frame.style.slotNameIn === 'heading' && <RowHeadings {...{ frame, pitch, title, steps }} {...outcome} />}
     </g>
   )

@@ -1,3 +1,4 @@
+import { range } from 'd3'
 import { plural } from '../../../../../kit/index.ts'
 import type { PaxosView, ServerView, SlotView } from '../../../view-model/view-types.ts'
 import { ownerIn, roundIn } from '../../../view-model/ballots.ts'
@@ -30,6 +31,9 @@ export interface Slot {
   copies: readonly Pick<SlotView, 'kind' | 'text' | 'round'>[]
 }
 
+const NO_VOTES = { round: 0, voters: [], quorum: [], copies: [] }
+const BLANK = { ...NO_VOTES, state: 'empty', text: '', isNoOp: false, isRecovered: false, isFirst: false } as const
+
 /** The newest slots. If the log is stuck at a gap, they start there. */
 export function slotsOf({ log, servers, leader, acceptQuorum }: PaxosView, least: number, most: number): Slot[] {
   const rows = log?.rows ?? []
@@ -56,20 +60,7 @@ export function slotsOf({ log, servers, leader, acceptQuorum }: PaxosView, least
     }
   })
   const next = (used.at(-1)?.slot ?? 0) + 1
-  const blanks = Array.from({ length: Math.max(0, least - used.length) }, (_, i): Slot => {
-    return {
-      slot: next + i,
-      state: 'empty',
-      text: '',
-      isNoOp: false,
-      round: 0,
-      voters: [],
-      isRecovered: false,
-      isFirst: false,
-      quorum: [],
-      copies: [],
-    }
-  })
+  const blanks = range(least - used.length).map((i) => ({ ...BLANK, slot: next + i }))
   const gap = used.findIndex(({ copies }) => copies.every(({ kind }) => kind !== 'executed'))
   const first = Math.max(0, Math.min(used.length - most, gap < 0 ? used.length : gap))
   return [...used, ...blanks].slice(first, first + most)
@@ -106,14 +97,9 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
 
   const open = slots.find(({ state }) => state === 'open')
   const vote = owner.role === 'candidate' && open?.copies[column]?.kind === 'voted' ? open : undefined
-  if (vote !== undefined)
-    return {
-      title: `I promise, ${owner.id}.`,
-      text: `In slot ${vote.slot} I voted ${vote.text}.`,
-      hue: OPEN_HUE,
-      rank: 1,
-    }
-  return owner.role === 'candidate' ? { title: `I promise, ${owner.id}.`, text: 'I will ignore older ballots.' } : null
+  const title = `I promise, ${owner.id}.`
+  if (vote !== undefined) return { title, text: `In slot ${vote.slot} I voted ${vote.text}.`, hue: OPEN_HUE, rank: 1 }
+  return owner.role === 'candidate' ? { title, text: 'I will ignore older ballots.' } : null
 }
 
 function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Speech {
@@ -131,16 +117,8 @@ function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Spee
   const witness = attempt?.reports.find((report) => report.slot === slot.slot && report.text === slot.text)?.from
   const hasRival = attempt?.reports.some((report) => report.slot === slot.slot && report.text !== slot.text)
   const reason = witness && (hasRival ? 'Its ballot is newer.' : `${witness === id ? 'I' : witness} had voted for it.`)
-  if (slot.state === 'open')
-    return {
-      title: `Vote for ${slot.text}!`,
-      text: reason ?? (slot.isFirst ? undefined : 'I need no new promises.'),
-      hue: OPEN_HUE,
-    }
+  const shortcut = (verb: string) => (slot.isFirst ? undefined : `I ${verb} no new promises.`)
+  if (slot.state === 'open') return { title: `Vote for ${slot.text}!`, text: reason ?? shortcut('need'), hue: OPEN_HUE }
   if (reason !== undefined) return { title: `I kept ${slot.text}.`, text: reason, hue: CHOSEN_HUE }
-  return {
-    title: `Slot ${slot.slot} is chosen.`,
-    text: slot.isFirst ? undefined : 'I needed no new promises.',
-    hue: CHOSEN_HUE,
-  }
+  return { title: `Slot ${slot.slot} is chosen.`, text: shortcut('needed'), hue: CHOSEN_HUE }
 }

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { Cloud, memoByValue } from '../../../../../ui/index.ts'
+import { Cloud, memoByValue, Stroke } from '../../../../../ui/index.ts'
 import type { Mode } from '../../../protocol/config.ts'
 import type { Frame } from '../frame.ts'
 import { Olive } from './Plants.tsx'
@@ -23,13 +23,7 @@ export const Island = memoByValue(function Island({ frame, mode }: { frame: Fram
       </linearGradient>
       <rect width={width} height={horizon + 1} fill={`url(#${id}sky)`} />
       <rect y={horizon} width={width} height={height - horizon} fill={`url(#${id}sea)`} />
-      <path
-        className="paxos-line"
-        d={waves(width, horizon, height)}
-        stroke="var(--foam)"
-        strokeWidth={2.5}
-        opacity={0.7}
-      />
+      <Stroke d={waves(width, horizon, height)} color="var(--foam)" width={2.5} opacity={0.7} />
       {cloudX !== null && mode !== 'keys' && (
         <Cloud x={cloudX} y={Math.max(horizon * 0.3, 62 * scale)} size={scale * 0.8} />
       )}

@@ -10,26 +10,10 @@ export const Olive = ({ x, y, size }: Point & { size: number }) => (
   </g>
 )
 
-const leaves = (at: readonly (readonly [number, number])[]): string =>
-  at.map(([x, y]) => `M${x} ${y - 7}c11 -6 12 9 0 17c-12 -8 -11 -23 0 -17z`).join('')
-const IVY = leaves([
-  [-6, 0],
-  [14, -2],
-  [40, 3],
-  [3, 20],
-  [-5, 42],
-  [4, 66],
-])
-const IVY_SHADE = leaves([
-  [4, -4],
-  [27, 6],
-  [54, 0],
-  [-7, 16],
-  [14, 14],
-  [6, 38],
-  [-3, 56],
-  [-2, 82],
-])
+const LEAF = 'm0 -7c11 -6 12 9 0 17c-12 -8 -11 -23 0 -17z'
+const leaves = (...places: string[]): string => places.map((place) => `M${place}${LEAF}`).join('')
+const IVY = leaves('-6 0', '14 -2', '40 3', '3 20', '-5 42', '4 66')
+const IVY_SHADE = leaves('4 -4', '27 6', '54 0', '-7 16', '14 14', '6 38', '-3 56', '-2 82')
 
 /** It trails over a ledge whose left end is at the origin. */
 export const Ivy = ({ transform }: { transform: string }) => (

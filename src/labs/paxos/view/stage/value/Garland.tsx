@@ -23,10 +23,16 @@ export function Garland({ frame, columns, name, short, width, height, state }: G
   const fontSize = isAsked ? font.small : font.normal
   const scale = Math.min(1, height / 90)
   const room = step - width - 8
-  const lines =
-    isAsked && height >= 80 && fits(short, room, fontSize)
-      ? name.split(' ')
-      : [fitLine([name, short, ''], room, fontSize)]
+  const isStacked = isAsked && height >= 80 && fits(short, room, fontSize)
+  const text = isStacked ? name.replaceAll(' ', '\n') : fitLine([name, short, ''], room, fontSize)
+  const words = {
+    text,
+    from: 'last',
+    lines: 3,
+    size: fontSize,
+    weight: 640,
+    color: isBad ? 'var(--bad)' : undefined,
+  } as const
   return columns.slice(1).map((column, i) => {
     const from = columnX(frame, columns[i] ?? 0) + width * 0.3
     const length = columnX(frame, column) - width * 0.3 - from
@@ -40,27 +46,11 @@ export function Garland({ frame, columns, name, short, width, height, state }: G
       return `translate(${from + t * length} ${top + 4 * sag * t * (1 - t)}) rotate(${angle}) scale(${scale})`
     })
     return (
-      <g key={column} className="paxos-late">
+      <g key={column} className="paxos-late" fill={isBad ? 'var(--bad)' : 'var(--laurel)'}>
         {leaves.map((transform, k) => (
-          <path
-            key={transform}
-            d={LEAVES}
-            transform={transform}
-            fill={isBad ? 'var(--bad)' : 'var(--laurel)'}
-            opacity={k % 2 ? 1 : 0.65}
-          />
+          <path key={transform} d={LEAVES} transform={transform} opacity={k % 2 ? 1 : 0.65} />
         ))}
-        {(i === 0 ? lines : []).map((line, k) => (
-          <Label
-            key={line}
-            text={line}
-            x={middle}
-            y={top - (lines.length - 0.7 - k) * fontSize * 1.15}
-            size={fontSize}
-            weight={640}
-            color={isBad ? 'var(--bad)' : undefined}
-          />
-        ))}
+        {i === 0 && <Label {...words} x={middle} y={top - 0.345 * fontSize} />}
       </g>
     )
   })

@@ -2,13 +2,15 @@ import { listOf } from '../../../../../kit/index.ts'
 import {
   type Box,
   column as stack,
+  hueColor,
+  hueSoft,
+  inset,
   Label,
   middleOf,
+  Plate,
   row,
   StagePart,
   useShows,
-  hueColor,
-  hueSoft,
 } from '../../../../../ui/index.ts'
 import { hueOf } from '../../../protocol/value.ts'
 import { propertiesOf, type Property } from '../../../view-model/properties.ts'
@@ -30,18 +32,13 @@ export function Properties({ view, frame }: { view: PaxosView; frame: Frame }) {
     row(one, 4 / style.lampRows, 300),
   )
   const tall = Math.min(100, foot - top)
+  const heading = { text: `Proposed: ${listOf(proposed, { empty: 'nothing yet' })}`, y: groundY + font.normal * 1.6 }
+  const hueFor = (value: string) => (proposed.includes(value) ? hueOf(value) : null)
   const isDuel = Object.keys(decided).length === 0 && view.ballots.length > 2
   return (
     <>
       <Wall frame={frame} />
-      <Label
-        text={`Proposed: ${listOf(proposed, { empty: 'nothing yet' })}`}
-        x={width / 2}
-        y={groundY + font.normal * 1.6}
-        size={font.normal + 1}
-        width={line.width}
-        weight={660}
-      />
+      <Label {...heading} x={width / 2} width={line.width} size={font.normal + 1} weight={660} />
       {isDuel && <Duel view={view} box={{ ...line, y: foot - tall, height: tall }} size={font.normal} />}
       {decidedX !== null && !isDuel && (
         <Label text="Decided" anchor="start" x={decidedX} y={foot - tall / 2} size={font.large} weight={660} />
@@ -56,13 +53,7 @@ export function Properties({ view, frame }: { view: PaxosView; frame: Frame }) {
             )}
             {values.map((text, i) => (
               <g key={text} transform={`translate(${(i - (values.length - 1) / 2) * pitch} 0)`}>
-                <Plaque
-                  verb="decided"
-                  width={pitch * 0.94}
-                  height={tall}
-                  text={text}
-                  hue={proposed.includes(text) ? hueOf(text) : null}
-                />
+                <Plaque verb="decided" width={pitch * 0.94} height={tall} text={text} hue={hueFor(text)} />
               </g>
             ))}
           </g>
@@ -85,22 +76,9 @@ function Duel({ view, box, size }: { view: PaxosView; box: Box; size: number }) 
   return row(box, ballots.length, size * 7).map((cell, i) => {
     const { ballot = '', wanted = null } = ballots[i] ?? {}
     const hue = wanted === null ? 0 : hueOf(wanted.text)
-    const { x, y } = middleOf(cell)
-    const sign = i < ballots.length - 1 ? '✕ ' : ''
-    return (
-      <g key={ballot}>
-        <rect
-          x={cell.x + 3}
-          y={y - height / 2}
-          width={cell.width - 6}
-          height={height}
-          rx={10}
-          strokeWidth={2}
-          style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
-        />
-        <Label text={sign + ballot} {...{ x, y, size }} width={cell.width - 10} weight={660} />
-      </g>
-    )
+    const text = i < ballots.length - 1 ? `✕ ${ballot}` : ballot
+    const place = { ...middleOf(cell), width: cell.width - 6, height, rx: 10 }
+    return <Plate key={ballot} {...place} {...{ text, size }} fill={hueSoft(hue)} stroke={hueColor(hue)} />
   })
 }
 
@@ -115,29 +93,14 @@ function Lamp({ name, state, says, box, size }: Property & { box: Box; size: num
   const isJudged = useShows('verdicts')
   const [sign, color] = isJudged ? LOOKS[state] : ['', 'var(--ink)']
   const { x, y } = middleOf(box)
+  const line = { x, width: box.width - 16 }
   const isOut = isJudged && (state === 'broken' || state === 'stalls')
   const fill = `color-mix(in srgb, ${color} ${isOut ? 16 : 0}%, var(--panel))`
   return (
     <g data-property={name} data-state={state}>
-      <rect
-        x={box.x + 4}
-        y={box.y + 2}
-        width={box.width - 8}
-        height={box.height - 4}
-        rx={12}
-        strokeWidth={isOut ? 3.5 : 1.5}
-        style={{ fill, stroke: color }}
-      />
-      <Label
-        text={`${sign} ${name}`}
-        x={x}
-        y={y - size * 0.65}
-        size={size + 2}
-        width={box.width - 16}
-        weight={700}
-        color={color}
-      />
-      <Label text={says} x={x} y={y + size * 0.72} size={size} width={box.width - 16} />
+      <Plate box={inset(box, 4, 2)} rx={12} fill={fill} stroke={color} strokeWidth={isOut ? 3.5 : 1.5} />
+      <Label {...line} text={`${sign} ${name}`} y={y - size * 0.65} size={size + 2} weight={700} color={color} />
+      <Label {...line} text={says} y={y + size * 0.72} size={size} />
     </g>
   )
 }

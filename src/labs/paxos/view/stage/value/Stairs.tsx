@@ -4,7 +4,7 @@ import { columnX, fits, type Frame } from '../frame.ts'
 import { RowHeadings } from '../RowHeadings.tsx'
 import { Cat } from '../scenery/Cat.tsx'
 import { Steps } from '../scenery/Terrace.tsx'
-import { Barrier, Scroll, Vase } from '../Tokens.tsx'
+import { Barrier, Scroll, Spotlight, Vase } from '../Tokens.tsx'
 import { Garland } from './Garland.tsx'
 import type { Round, Token } from './rounds.ts'
 
@@ -75,9 +75,7 @@ function Tokens({ frame, round, size }: RowProps) {
         <Garland {...{ frame }} {...quorum} width={breadthOf(size)} height={size.height} state={state} />
       )}
       <Presence>
-        {tokens.map((token, i) => (
-          // A token is identified by its column.
-          // oxlint-disable-next-line react/no-array-index-key
+        {[...tokens.entries()].map(([i, token]) => (
           <Appear key={`${i} ${token.kind}`} x={columnX(frame, i)} y={0}>
             <TokenMark {...{ token, value }} {...size} />
           </Appear>
@@ -95,32 +93,12 @@ function Witness({ frame, round: { witness, tokens }, size, top }: RowProps & { 
   const { column = 0, text = '' } = witness ?? {}
   const way = [-1, 1].find((one) => ['open', 'shut'].includes(tokens[column + one]?.kind ?? ''))
   const half = Math.min(frame.step / 2, breadthOf(size) / 2 + 12)
-  const { normal } = frame.font
+  const words = { text, lines: 2, y: -size.height * 0.52, size: frame.font.normal, weight: 700 }
   if (way === undefined) return null
   return (
     <g className="paxos-late" transform={`translate(${columnX(frame, column)} 0)`} pointerEvents="none">
-      <rect
-        x={-half}
-        y={top}
-        width={2 * half}
-        height={6 - top}
-        rx={14}
-        fill="#ffd23f"
-        fillOpacity={0.25}
-        stroke="#e0a400"
-        strokeWidth={2.5}
-      />
-      {frame.step - half > 100 && (
-        <Label
-          text={text}
-          lines={2}
-          anchor={way < 0 ? 'end' : 'start'}
-          x={way * (half + 12)}
-          y={-size.height * 0.52}
-          size={normal}
-          weight={700}
-        />
-      )}
+      <Spotlight x={-half} y={top} width={2 * half} height={6 - top} />
+      {frame.step - half > 100 && <Label {...words} x={way * (half + 12)} anchor={way < 0 ? 'end' : 'start'} />}
     </g>
   )
 }
@@ -134,19 +112,14 @@ function TokenMark({ token: { kind, report, isUnderWay, tooltip }, value, ...siz
   const vase = { ...size, height: size.height * 0.93 }
   const room = Math.min(size.width - 10, Math.min(size.width, Math.max(size.height * 1.36, 96)) * 0.85)
   const lines = size.height < 50 ? undefined : report.find((both) => both.every((line) => fits(line, room, 14)))
+  const words = lines ? { heading: 'Promise', verb: lines[0], text: lines[1] } : { text: 'promise' }
   return (
     <g className="paxos-token" data-kind={kind}>
       <title>{tooltip}</title>
       {kind === 'voted' && <Vase {...vase} {...{ hue, text }} verb="voted" />}
       {kind === 'awaited' && <Vase {...vase} hue={hue} text={`${text}?`} isOutline />}
       {kind === 'promised' && (
-        <Scroll
-          {...size}
-          height={size.height * 0.92}
-          hue={null}
-          isOutline={isUnderWay}
-          {...(lines ? { heading: 'Promise', verb: lines[0], text: lines[1] } : { text: 'promise' })}
-        />
+        <Scroll {...size} {...words} height={size.height * 0.92} hue={null} isOutline={isUnderWay} />
       )}
       {kind === 'shut' && <Barrier {...size} />}
     </g>

@@ -21,18 +21,14 @@ export function ValueScene({ view, world, frame, isFast, picked, onPick }: Scene
   const most = Math.max(2, Math.min(4, Math.floor((frame.height - frame.groundY) / frame.leastPitch)))
   const hidesVotes = (world.config as PaxosConfig).mistakes.promiseWithoutVote
   const showsPromises = useShows('promises')
+  const rival = winnersOf(view).find(({ text }) => text !== chosen?.text) ?? null
+  const isKnown = rival !== null || servers.some(({ learned }) => learned !== null)
   const rounds = roundsOf(view, world.flights, pick ?? ballots[0], most, hidesVotes)
   return (
     <>
       {frame.style.hasFlag && !showsProperties && (
         <StagePart name="flag">
-          <Flagpole
-            frame={frame}
-            chosen={chosen}
-            isLeft={isSwapped}
-            rival={winnersOf(view).find(({ text }) => text !== chosen?.text) ?? null}
-            isKnown={servers.some(({ learned }) => learned !== null)}
-          />
+          <Flagpole {...{ frame, chosen, rival, isKnown }} isLeft={isSwapped} />
         </StagePart>
       )}
       <Petitioner view={view} world={world} frame={frame} />
@@ -58,25 +54,17 @@ const Flagpole = memoByValue(function Flagpole(props: {
   isKnown: boolean
   isLeft: boolean
 }) {
-  const { frame, chosen, rival } = props
-  const isKnown = props.isKnown || rival !== null
+  const { frame, chosen, rival, isKnown, isLeft } = props
   const { side, footY, font, margin, size } = frame
   const width = Math.min(size * 1.3, side - margin - 70)
   const height = rival === null ? width * 0.62 : Math.min(width * 0.62, (footY - margin - 50) / 2)
   const fontSize = Math.max(14, isKnown ? Math.min(font.large + 6, width / 4.4) : font.normal)
   const base = size * 0.13
+  const winners = rival ? `${chosen?.text} and ${rival.text} are both` : `${chosen?.text ?? 'No value'} is`
+  const x = isLeft ? side - width - 14 : frame.width - margin - width - 14
+  const share = isKnown ? 1 : 0.42
   return (
-    <g
-      role="img"
-      aria-label={
-        chosen === null
-          ? 'No value is chosen'
-          : rival === null
-            ? `${chosen.text} is chosen`
-            : `${chosen.text} and ${rival.text} are both chosen`
-      }
-      transform={`translate(${props.isLeft ? side - width - 14 : frame.width - margin - width - 14} 0)`}
-    >
+    <g role="img" aria-label={`${winners} chosen`} transform={`translate(${x} 0)`}>
       <Pole top={margin + 6} foot={footY - base} thickness={size * 0.055} />
       <g transform={`translate(0 ${footY}) scale(${base / 10})`}>
         <ellipse rx={24} ry={2.6} fill="var(--scene-shade)" />
@@ -84,12 +72,7 @@ const Flagpole = memoByValue(function Flagpole(props: {
         <path d="M8 0v-8h-2v-7h6v7h6v8z" fill="var(--stone-shade)" />
       </g>
       <Move x={3} y={!isKnown ? footY - base * 2 - width * 0.26 : margin + 20}>
-        <Cloth
-          value={isKnown ? chosen : null}
-          width={isKnown ? width : width * 0.42}
-          height={isKnown ? height : height * 0.42}
-          fontSize={fontSize}
-        />
+        <Cloth value={isKnown ? chosen : null} width={width * share} height={height * share} fontSize={fontSize} />
         {rival !== null && (
           <g transform={`translate(0 ${height + 8})`}>
             <Cloth value={rival} {...{ width, height, fontSize }} />

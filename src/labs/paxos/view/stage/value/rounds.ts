@@ -84,12 +84,8 @@ const reportOf = (value: string, round: string): Token['report'] => [
 ]
 
 /** A promise that arrived with its vote goes on showing it when the mistake is switched on. */
-function promiseOf(
-  { ballots, servers }: PaxosView,
-  row: BallotView,
-  column: number,
-  hidesVotes: boolean,
-): Token['report'] {
+function promiseOf(view: PaxosView, row: BallotView, column: number, hidesVotes: boolean): Token['report'] {
+  const { ballots, servers } = view
   const last = ballots.slice(ballots.indexOf(row) + 1).find(({ cells }) => cells[column]?.kind === 'voted')
   if (!last?.value) return NO_VOTE
   const isReported = row.reports.some(({ from, vote }) => from === servers[column]?.id && Boolean(vote))
@@ -97,13 +93,7 @@ function promiseOf(
 }
 
 /** A vote is awaited only while the request for it is on its way, or while it would make a second winner. */
-function tokenOf(
-  view: PaxosView,
-  flights: readonly Flying[],
-  row: BallotView,
-  cell: CellView,
-  column: number,
-): Omit<Token, 'report'> {
+function tokenOf(view: PaxosView, flights: readonly Flying[], row: BallotView, cell: CellView, column: number) {
   const server = view.servers[column]
   const kind = kindOf(row, cell, server)
   const flies = (type: string, from?: string, to?: string) =>
@@ -111,7 +101,7 @@ function tokenOf(
   const isSettled = row.fate === 'chosen' && winnersOf(view).length > 1
   const isAsked = row.value !== null && !isSettled && flies('Accept', row.owner, server?.id)
   return {
-    kind: kind === 'awaited' && !isAsked && !isDanger(view, row) ? 'open' : kind,
+    kind: kind === 'awaited' && !isAsked && !isDanger(view, row) ? ('open' as const) : kind,
     isUnderWay: row.isOpen && flies('Promise', server?.id, row.owner),
     tooltip: explainCell(server?.id ?? '', row, cell),
   }
@@ -124,7 +114,7 @@ function kindOf({ value, isOpen, boundBy }: BallotView, { kind }: CellView, serv
   return isOpen && server?.status !== 'down' ? 'awaited' : 'open'
 }
 
-export const quorumName = ({ acceptQuorum, prepareQuorum, servers }: PaxosView): string =>
+const quorumName = ({ acceptQuorum, prepareQuorum, servers }: PaxosView): string =>
   2 * Math.min(acceptQuorum, prepareQuorum) > servers.length ? 'majority' : 'quorum'
 
 const awaitedIn = ({ servers }: PaxosView, row: BallotView): number[] =>
@@ -183,9 +173,6 @@ function tallyOf(row: BallotView, view: PaxosView, isConflict: boolean): Pick<Ro
   const isRival = (other: BallotView) => other.fate === 'possible' && (other.value ?? value).text !== value.text
   if (view.ballots.some(isRival))
     return { state: 'danger', verdict: 'Can win', count: `${votes} of ${view.acceptQuorum} votes` }
-  return {
-    state: 'open',
-    verdict: votes === 0 ? 'No votes yet' : plural(votes, 'vote'),
-    count: `${view.acceptQuorum} needed`,
-  }
+  const verdict = votes === 0 ? 'No votes yet' : plural(votes, 'vote')
+  return { state: 'open', verdict, count: `${view.acceptQuorum} needed` }
 }

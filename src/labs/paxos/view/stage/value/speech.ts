@@ -51,15 +51,10 @@ export function speechOf(
   if (row?.owner === server.id && row.wanted !== null && (isRunning || learned === null))
     return { ...proposerSpeech(row, row.wanted.text), rank }
   if (learned !== null && !isRunning) {
-    if (row?.owner === server.id && row.fate === 'chosen' && row.value !== null && row.value.text !== learned.text)
-      return {
-        title: `${capitalize(row.value.text)} won too!`,
-        text: `So did ${learned.text}.`,
-        hue: row.value.hue,
-        rank,
-      }
-    const gaveUp = row?.owner === server.id && row.wanted !== null && row.wanted.text !== learned.text
-    const text = gaveUp ? `I had to drop ${row.wanted?.text}.` : undefined
+    const { fate, value, wanted } = row?.owner === server.id ? row : {}
+    if (fate === 'chosen' && value && value.text !== learned.text)
+      return { title: `${capitalize(value.text)} won too!`, text: `So did ${learned.text}.`, hue: value.hue, rank }
+    const text = wanted && wanted.text !== learned.text ? `I had to drop ${wanted.text}.` : undefined
     return { title: `${capitalize(learned.text)} is chosen.`, text, hue: learned.hue, rank }
   }
   return row === undefined ? null : acceptorSpeech(row, lastVote(view, column), hidesVotes)
@@ -68,12 +63,8 @@ export function speechOf(
 function proposerSpeech(row: BallotView, wish: string): Speech {
   const { ballot, value, wanted, isOpen, boundBy, reports, owner } = row
   if (value === null && !isOpen) return { title: 'I was overtaken.', text: `I gave up ballot ${roundIn(ballot)}.` }
-  if (value === null)
-    return {
-      title: `I want ${wish}.`,
-      text: reports.length > 0 ? 'How have you voted?' : 'I know of no winner.',
-      hue: wanted?.hue,
-    }
+  const doubt = reports.length > 0 ? 'How have you voted?' : 'I know of no winner.'
+  if (value === null) return { title: `I want ${wish}.`, text: doubt, hue: wanted?.hue }
   const { hue, text } = value
   if (boundBy === null) return { title: `Vote for ${text}!`, hue }
   const witness = reports.find(({ vote }) => vote?.ballot === boundBy)?.from
