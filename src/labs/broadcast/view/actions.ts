@@ -32,12 +32,7 @@ export const offers: Offers<BroadcastView> = (view, id, world) => {
       peers.map(pace),
     ]
   const isPoor = (view.servers[ids.indexOf(id)]?.balance ?? 0) < 10
-  const pay = (to: ProcessId) =>
-    offer(
-      `pay-${to}`,
-      `Pay 10 coins to ${to}`,
-      { type: 'pay', amount: 10, to },
-      isPoor ? `${id} has too few coins` : null,
-    )
+  const problem = isPoor ? `${id} has too few coins` : null
+  const pay = (to: ProcessId) => offer(`pay-${to}`, `Pay 10 coins to ${to}`, { type: 'pay', amount: 10, to }, problem)
   return [[offer('snapshot', 'Start a snapshot', { type: 'snapshot' }), ...peers.map(pay)], peers.map(pace)]
 }

@@ -16,9 +16,6 @@ export const view: LabView<BroadcastView> = {
 }
 
 function Stage(props: LabProps<BroadcastView>) {
-  return props.view.topic === 'order' ? (
-    <ChatStage {...props} view={props.view} />
-  ) : (
-    <BankStage {...props} view={props.view} />
-  )
+  const { view: shown } = props
+  return shown.topic === 'order' ? <ChatStage {...props} view={shown} /> : <BankStage {...props} view={shown} />
 }

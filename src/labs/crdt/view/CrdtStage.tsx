@@ -21,9 +21,8 @@ import { colorOf } from './authors.ts'
 import { describeDevice, judgementOf } from './describe.ts'
 import { Backdrop, Wires } from './desk/Backdrop.tsx'
 import { Crashed, Laptop, NameTag, OnlineSwitch } from './desk/Laptop.tsx'
-import { Laws } from './desk/Laws.tsx'
 import { type DeskLayout, layOutDesk, type Seat } from './desk/layout.ts'
-import { Note, Verdict } from './desk/Signs.tsx'
+import { Laws, Note, Verdict } from './desk/Signs.tsx'
 import { TextField } from './text/TextField.tsx'
 import { Tiles } from './text/Tiles.tsx'
 import './crdt.css'
@@ -106,35 +105,17 @@ function Device({ seat, app, mood, isApart }: DeviceProps) {
   const unreached = unsent?.to.filter((to) => isApart(id, to)) ?? []
   const lacks = `For ${listOf(unreached.map(castName))}:`
   const what = unreached.length === 0 ? undefined : showsIds ? unsent?.placed : unsent?.text
+  const letter = what && [`${lacks} ${what}`, what, unsent?.text ?? what, `${unsent?.count} new`]
+  const held = waiting && [`${waiting} waits for its cause`, `${waiting} waits`, 'Waits']
+  const toggle = () => actOn(app, { type: offline ? 'online' : 'offline' })
   return (
     <g data-device={id}>
       <Laptop seat={seat} status={status} offline={offline} mood={status === 'down' ? 'worried' : mood} />
       <NameTag seat={seat} device={device} label={describeDevice(device)} isKey={view.data === 'text'} />
-      {status !== 'down' && (
-        <OnlineSwitch
-          seat={seat}
-          offline={offline}
-          onPress={() => actOn(app, { type: offline ? 'online' : 'offline' })}
-        />
-      )}
+      {status !== 'down' && <OnlineSwitch seat={seat} offline={offline} onPress={toggle} />}
       <Drawing {...app} />
-      {waiting !== null ? (
-        <Note
-          box={seat.note}
-          icon="hourglass"
-          color="var(--notice)"
-          text={[`${waiting} waits for its cause`, `${waiting} waits`, 'Waits']}
-        />
-      ) : (
-        what !== undefined && (
-          <Note
-            box={seat.note}
-            icon="letter"
-            color={colorOf(id)}
-            text={[`${lacks} ${what}`, what, unsent?.text ?? what, `${unsent?.count} new`]}
-          />
-        )
-      )}
+      {held && <Note box={seat.note} icon="hourglass" color="var(--notice)" text={held} />}
+      {letter && !held && <Note box={seat.note} icon="letter" color={colorOf(id)} text={letter} />}
     </g>
   )
 }

@@ -1,5 +1,5 @@
 import { castName } from '../../../kit/index.ts'
-import { type Column, DataTable, type LabProps } from '../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Section } from '../../../ui/index.ts'
 import { idText, shortText } from '../narration/words.ts'
 import { isVisible } from '../protocol/char-list.ts'
 import type { CrdtView, DeviceView } from '../view-model/view-types.ts'
@@ -23,9 +23,8 @@ const COLUMNS: readonly Column<DeviceView>[] = [
 
 export function StoredPanel({ view }: LabProps<CrdtView>) {
   return (
-    <section className="section">
-      <h3 className="section-title">What each laptop stores</h3>
-      <DataTable columns={COLUMNS} rows={view.devices} rowKey={({ id }) => id} />
-    </section>
+    <Section title="What each laptop stores">
+      <DataTable columns={COLUMNS} rows={view.devices} />
+    </Section>
   )
 }

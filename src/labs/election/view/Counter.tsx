@@ -1,9 +1,11 @@
+import { range } from 'd3'
 import {
   type Box,
   Card,
   clamp,
   Label,
   memoByValue,
+  Plate,
   StagePart,
   textWidth,
   useIsFreePlay,
@@ -12,10 +14,11 @@ import {
 import { isLock } from '../protocol/config.ts'
 import type { ElectionView, RoundView, Term } from '../view-model/view-types.ts'
 import { STRIP } from './layout.ts'
-import { colorOfId, GOLD, isHollow } from './paint.ts'
+import { chip, colorOfId, GOLD, isHollow } from './paint.ts'
 
 const PAD = 16
 const MOST_BLOCKS = 264
+const NOTE = { anchor: 'start', color: 'var(--dim)' } as const
 
 interface Block {
   owner: number
@@ -37,13 +40,12 @@ export function Counter({ view, box }: { view: ElectionView; box: Box }) {
   const pitch = Math.min(88, (box.height - head - foot) / rows.length)
   const height = isStrip ? STRIP : head + pitch * rows.length + foot
   const width = box.width - 2 * PAD
+  const top = box.y + (box.height - height) / 2
+  const expected = formula?.total.value ?? 0
+  const blocks = isStrip ? rows.flatMap((one) => blocksOf(round, one)) : []
   return (
     <StagePart name="counter">
-      <g
-        transform={`translate(${box.x + PAD} ${box.y + (box.height - height) / 2})`}
-        role="group"
-        aria-label="Message counter"
-      >
+      <g transform={`translate(${box.x + PAD} ${top})`} role="group" aria-label="Message counter">
         <Card x={-PAD} y={0} width={box.width} height={height} />
         <Head
           {...{ total, width }}
@@ -53,49 +55,31 @@ export function Counter({ view, box }: { view: ElectionView; box: Box }) {
           instead={showsFormula ? insteadOf(view) : ''}
         />
         {isStrip ? (
-          <Blocks
-            y={head + 4}
-            {...{ width }}
-            height={12}
-            most={Math.max(total, formula?.total.value ?? 0)}
-            blocks={rows.flatMap((one) => blocksOf(round, one))}
-            expected={formula?.total.value ?? 0}
-          />
+          <Blocks y={head + 4} {...{ width, expected, blocks }} height={12} most={Math.max(total, expected)} />
         ) : (
           <Rows {...{ round, formula, width, head, pitch, prefix }} />
         )}
         {!isStrip && heartbeats > 0 && (
-          <Label
-            text={`Not counted: ${heartbeats} heartbeats`}
-            y={height - 19}
-            anchor="start"
-            size={14}
-            color="var(--dim)"
-          />
+          <Label {...NOTE} text={`Not counted: ${heartbeats} heartbeats`} y={height - 19} size={14} />
         )}
       </g>
     </StagePart>
   )
 }
 
-function Rows(props: {
-  round: RoundView
-  formula: RoundView['formula']
-  width: number
-  head: number
-  pitch: number
-  prefix: string
-}) {
+function Rows(
+  props: Pick<RoundView, 'formula'> & { round: RoundView; prefix: string } & Record<'width' | 'head' | 'pitch', number>,
+) {
   const { round, formula, width, head, pitch, prefix } = props
   const most = Math.max(...round.rows.map(({ type, count }) => Math.max(count, formula?.parts[type]?.value ?? 0)))
   return round.rows.map((one, i) => (
     <g key={one.type} transform={`translate(0 ${head + i * pitch})`}>
-      <path className="election-rule" d={`M0 0H${width}`} />
+      <path d={`M0 0H${width}`} stroke="var(--line)" />
       <RowWords
         {...one}
         width={width}
         y={pitch * 0.27}
-        term={one.type === 'Election' ? (formula?.parts.Election ?? null) : null}
+        term={(one.type === 'Election' && formula?.parts.Election) || null}
       />
       <Blocks
         y={pitch * 0.5}
@@ -156,36 +140,21 @@ const Head = memoByValue(function Head(
   const { total, width, height, term, about, instead } = props
   const first = height * 0.41
   const second = height * 0.8
-  const right = { x: width, anchor: 'end', width: width - 78 } as const
+  const right = { x: width, y: first, anchor: 'end', width: width - 88 } as const
+  const count = { text: `${total}`, data: { 'data-count': total } }
+  const formula = term && { ...equation(term, total), data: { 'data-formula': term.value } }
+  const size = Math.min(term?.value === total ? 28 : 22, height * 0.38)
   return (
     <>
-      <Label
-        text={String(total)}
-        y={first}
-        anchor="start"
-        size={height * 0.5}
-        width={84}
-        weight={700}
-        data={{ 'data-count': total }}
-      />
-      <Label text={total === 1 ? 'message' : 'messages'} y={second} anchor="start" size={15} color="var(--dim)" />
+      <Label {...count} y={first} anchor="start" size={height * 0.5} width={84} weight={700} />
+      <Label {...NOTE} text={total === 1 ? 'message' : 'messages'} y={second} />
       <StagePart name="formula">
-        {term && (
-          <Label
-            {...equation(term, total)}
-            {...right}
-            width={width - 88}
-            y={first}
-            size={Math.min(term.value === total ? 28 : 22, height * 0.38)}
-            weight={640}
-            data={{ 'data-formula': term.value }}
-          />
-        )}
-        {!term && instead !== '' && (
-          <Label text={instead} {...right} width={width - 88} y={first} size={17} color="var(--dim)" />
-        )}
+        <Label
+          {...right}
+          {...(formula ? { ...formula, size, weight: 640 } : { text: instead, size: 17, color: 'var(--dim)' })}
+        />
       </StagePart>
-      <Label text={about} {...right} y={second} size={15} color="var(--dim)" />
+      <Label {...right} text={about} y={second} width={width - 78} color="var(--dim)" />
     </>
   )
 })
@@ -196,16 +165,12 @@ const RowWords = memoByValue(function RowWords(props: WordsProps & { type: strin
   const size = width > 300 ? 17 : 15
   const right = term && equation(term, count)
   const room = width - (right ? textWidth(right.text, 15, 400) + 14 : 0)
-  const text =
-    [`${count} ${name} ${count === 1 ? 'message' : 'messages'}`, `${name}: ${count}`].find(
-      (one, i) => i > 0 || textWidth(one, size, 640) <= room,
-    ) ?? ''
+  const long = `${count} ${name} ${count === 1 ? 'message' : 'messages'}`
+  const text = textWidth(long, size) <= room ? long : `${name}: ${count}`
   return (
     <>
       <Label {...{ text, y, size }} anchor="start" weight={640} color={count === 0 ? 'var(--dim)' : undefined} />
-      {right && (
-        <Label {...right} x={width} y={y} anchor="end" size={15} width={width - textWidth(text, size, 640) - 8} />
-      )}
+      {right && <Label {...right} x={width} y={y} anchor="end" width={width - textWidth(text, size) - 8} />}
     </>
   )
 })
@@ -223,25 +188,19 @@ const Blocks = memoByValue(function Blocks(props: {
   const { y, width, height, most, blocks, expected, prefix = '' } = props
   const step = Math.min(32, width / clamp(most, 1, MOST_BLOCKS))
   const wide = step > 6 ? step - 3 : step
-  const places = Array.from(
-    { length: Math.min(Math.max(expected, blocks.length), MOST_BLOCKS) },
-    (_, i) => blocks[i] ?? { owner: 0, id: 0, isHollow: true },
-  )
-  return [...places.entries()].map(([i, { owner, id, isHollow }]) => (
-    <g
-      key={i}
-      className="election-chip"
-      data-filled={!isHollow || undefined}
-      data-missing={i >= blocks.length || undefined}
-      style={{ color: owner > 0 ? colorOfId(owner) : GOLD }}
-      aria-hidden="true"
-    >
-      <rect x={i * step} y={y} width={wide} height={height} rx={Math.min(5, wide / 4)} />
-      {owner > 0 && height >= 19 && wide >= 5 + 8 * `${prefix}${id}`.length && (
-        <text x={i * step + wide / 2} y={y + height / 2 + 5}>
-          {`${prefix}${id}`}
-        </text>
-      )}
-    </g>
-  ))
+  return range(Math.min(Math.max(expected, blocks.length), MOST_BLOCKS)).map((i) => {
+    const { owner = 0, id = 0, isHollow = true } = blocks[i] ?? {}
+    const name = `${prefix}${id}`
+    const look = i >= blocks.length ? 'missing' : isHollow ? 'hollow' : 'filled'
+    return (
+      <g key={i} aria-hidden="true">
+        <Plate
+          {...chip(look, owner > 0 ? colorOfId(owner) : GOLD)}
+          box={{ x: i * step, y, width: wide, height }}
+          rx={Math.min(5, wide / 4)}
+          text={owner > 0 && height >= 19 && wide >= textWidth(name, 14) + 4 ? name : ''}
+        />
+      </g>
+    )
+  })
 })

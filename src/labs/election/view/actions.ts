@@ -8,12 +8,8 @@ export const offers: Offers<ElectionView> = ({ algorithm, servers, ring }, id) =
   const server = servers.find((one) => one.id === id)
   if (server === undefined) return []
   const [type, label] = isLock(algorithm) ? ['request', 'Ask for the lock'] : ['elect', 'Start an election']
-  const start: Action = {
-    id: type,
-    label,
-    disabled: hindrance(server),
-    command: { type: 'act', process: id, action: { type } },
-  }
+  const command = { type: 'act', process: id, action: { type } } as const
+  const start = { id: type, label, disabled: hindrance(server), command }
   if (algorithm !== 'ring') return [[start]]
   const swap = (step: number, way: string): Action => {
     const other = ring.at((ring.indexOf(id) + step) % ring.length) ?? id

@@ -1,7 +1,23 @@
-import { add, memoByValue, pathOf, pathThrough, type Point, type Route, textWidth, unit } from '../../../ui/index.ts'
+import type { ProcessId } from '../../../kit/index.ts'
+import {
+  Cross,
+  type Face,
+  headPath,
+  Label,
+  Machine,
+  memoByValue,
+  Move,
+  pathOf,
+  Plate,
+  type Point,
+  type Route,
+  Server,
+  Stroke,
+  textWidth,
+} from '../../../ui/index.ts'
 import { idOf } from '../protocol/ids.ts'
-import type { ServerView } from '../view-model/view-types.ts'
-import { colorOf, colorOfId } from './paint.ts'
+import type { ElectionView, ServerView } from '../view-model/view-types.ts'
+import { chip, type ChipLook, colorOf, colorOfId } from './paint.ts'
 
 export interface TagLook {
   /** Wordings, the longest first. */
@@ -15,15 +31,9 @@ export const Tag = memoByValue(function Tag(props: TagLook & Point & { width: nu
   const { x, y, width, color, filled, ink, size = width > 130 ? 17 : 14 } = props
   const text = props.text.find((wording) => textWidth(wording, size, 640) + 10 <= width)
   if (text === undefined) return null
-  const half = Math.min(width, textWidth(text, size, 640) + size * 1.3) / 2
-  return (
-    <g className="election-chip" data-filled={filled || undefined} style={{ color }} transform={`translate(${x} ${y})`}>
-      <rect x={-half} y={-size * 0.85} width={2 * half} height={size * 1.7} rx={8} />
-      <text y={size * 0.35} style={{ fontSize: size, fill: ink }}>
-        {text}
-      </text>
-    </g>
-  )
+  const plate = { x, y, width: Math.min(width, textWidth(text, size) + size * 1.3), height: size * 1.7 }
+  const paint = chip(filled ? 'filled' : 'hollow', color)
+  return <Plate {...paint} {...plate} {...{ text, size }} color={ink ?? paint.color} />
 })
 
 /** Whom a server follows, or its part in the election. */
@@ -42,35 +52,23 @@ export function roleTag({ id, status, leader, election }: ServerView): TagLook |
 
 export const DISC = 24
 
-/** An id in its colour. `missing` is an empty place for it. */
-export function Disc({
-  x,
-  y,
-  id,
-  owner = id,
-  text = String(id),
-  look,
-  scale = 1,
-}: Point & {
+interface DiscProps extends Point {
   id: number
   owner?: number
   text?: string | undefined
-  look: 'filled' | 'hollow' | 'missing' | 'struck'
+  look: ChipLook | 'struck'
   scale?: number
-}) {
+}
+
+/** An id in its colour. */
+export function Disc({ x, y, id, owner = id, text = String(id), look, scale = 1 }: DiscProps) {
+  const width = DISC + (id > 99 ? 8 : -2)
+  const paint = chip(look === 'struck' ? 'hollow' : look, colorOfId(owner))
   return (
-    <g
-      className="election-chip"
-      data-filled={look === 'filled' || undefined}
-      data-missing={look === 'missing' || undefined}
-      style={{ color: look === 'missing' ? 'var(--dim)' : colorOfId(owner) }}
-      transform={`translate(${x} ${y}) scale(${scale})`}
-    >
-      <circle r={DISC / 2 + (id > 99 ? 4 : -1)} />
-      <text y={5}>{text}</text>
-      {look === 'struck' && (
-        <path className="election-trail" d="M7 -15l9 9m0 -9l-9 9" strokeWidth={3} style={{ color: 'var(--ink)' }} />
-      )}
+    <g transform={`translate(${x} ${y}) scale(${scale})`}>
+      <Plate {...paint} width={width} height={width} rx={width / 2} />
+      <Label text={text} size={14} weight={look === 'missing' ? 400 : 640} color={paint.color} />
+      {look === 'struck' && <Cross x={11.5} y={-10.5} r={4.5} color="var(--ink)" />}
     </g>
   )
 }
@@ -87,28 +85,49 @@ interface TrailProps {
 /** The path that a message has taken: an arrow, or a line that ends in a cross. */
 export function Trail({ route, color, width = 2.5, isDashed, lostAt }: TrailProps) {
   const tip = route(lostAt ?? 1)
-  const back = unit(tip, route(0.95))
-  const barb = (side: number) => add(add(tip, back, 8), { x: -back.y, y: back.x }, side)
   return (
-    <g className="election-trail" style={{ color }} strokeWidth={width}>
-      <path d={pathOf(route, 0, lostAt ?? 1, 48)} strokeDasharray={isDashed ? `${width} ${2.2 * width}` : undefined} />
+    <>
+      <Stroke
+        d={pathOf(route, 0, lostAt ?? 1, 48)}
+        {...{ color, width }}
+        dash={isDashed ? `${width} ${2.2 * width}` : undefined}
+      />
       {lostAt === undefined ? (
-        <path d={pathThrough([barb(4.5), tip, barb(-4.5)])} />
+        <Stroke d={headPath(route(0.95), tip, 8, 4.5)} {...{ color, width }} />
       ) : (
-        <path className="election-lost" d={`M${tip.x - 7} ${tip.y - 7}l14 14m0 -14l-14 14`} />
+        <Cross {...tip} r={7} width={4} />
       )}
-    </g>
+    </>
   )
 }
 
-/** Says that several servers lead or are inside. Red is a violation, and amber is outside the algorithm's promise. */
-export function Alarm({
-  x,
-  y,
-  text,
-  isViolation,
-  size = 17,
-}: Point & { text: string; size?: number; isViolation: boolean }) {
-  const look = isViolation ? { sign: '✕', color: 'var(--bad)' } : { sign: '⚠\uFE0E', color: 'var(--warn)' }
-  return <Tag {...{ x, y, size }} width={300} text={[`${look.sign} ${text}`]} color={look.color} filled />
+/** Says that several servers lead. Red is a violation, and amber is outside the algorithm's promise. */
+export function Alarm({ x, y, view, size = 17 }: Point & { view: ElectionView; size?: number }) {
+  const [sign, color] = view.blame === 'mistake' ? ['✕', 'var(--bad)'] : ['⚠\uFE0E', 'var(--warn)']
+  const { length } = view.holders
+  return length > 1 && <Tag {...{ x, y, size, color }} width={300} text={[`${sign} ${length} leaders`]} filled />
 }
+
+interface RobotProps extends Point {
+  id: ProcessId
+  label: string
+  size: number
+  face: Face
+  /** It leads, or is inside. */
+  holds: boolean
+  crowned?: boolean
+  /** The text on its body. By default, its name. */
+  text?: string
+}
+
+/** A server in the colour of its id. It walks to a new place. */
+export const Robot = memoByValue(function Robot(props: RobotProps) {
+  const { id, label, x, y, size, face, holds, crowned = false, text = id } = props
+  return (
+    <Move x={x} y={y}>
+      <Server {...{ id, label }} spot={{ x: 0, y: 0, width: size, height: size }} data={{ 'data-holds': holds }}>
+        <Machine {...{ size, face, text, crowned }} color={colorOf(id)} filled={holds} />
+      </Server>
+    </Move>
+  )
+})

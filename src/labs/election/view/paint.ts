@@ -15,3 +15,21 @@ export const GOLD = '#f0b429'
 
 /** Answers and announcements are outlined, and questions are filled. */
 export const isHollow = (type: string): boolean => ['Elected', 'Ok', 'Reply', 'Grant'].includes(type)
+
+export type ChipLook = 'filled' | 'hollow' | 'missing'
+
+/** The paint of a tag, a disc or a block, for a `Plate`. `missing` is an empty place. */
+export function chip(look: ChipLook, color: string) {
+  if (look === 'missing')
+    return {
+      size: 14,
+      fill: 'none',
+      stroke: 'var(--dim)',
+      strokeWidth: 1.25,
+      dashed: true,
+      weight: 400,
+      color: 'var(--dim)',
+    }
+  const outline = { size: 14, stroke: color, strokeWidth: 1.75, color }
+  return look === 'filled' ? { ...outline, fill: color, color: 'var(--on-strong)' } : outline
+}

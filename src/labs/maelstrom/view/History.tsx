@@ -1,11 +1,23 @@
 import { plural } from '../../../kit/index.ts'
 import { shorten } from '../../../kit/maelstrom.ts'
-import { type Box, Bubble, Card, curved, Label, memoByValue, middleOf, pathOf, row } from '../../../ui/index.ts'
+import {
+  type Box,
+  Bubble,
+  Card,
+  curved,
+  inset,
+  Label,
+  memoByValue,
+  middleOf,
+  pathOf,
+  Plate,
+  row,
+  type Size,
+  Stroke,
+} from '../../../ui/index.ts'
 import { SPARE } from '../view-model/observe.ts'
 import type { NodeView, StateView } from '../view-model/view-types.ts'
 import type { StageLayout } from './layout.ts'
-
-type Size = Pick<Box, 'width' | 'height'>
 
 /** The places of the states, newest first, around the origin. */
 const cellsOf = ({ width, height }: Size, count: number): Box[] =>
@@ -38,35 +50,22 @@ function State({ age, cell, state }: { age: number; cell: Box; state: StateView 
   if (state === undefined) return null
   const isStale = age > 0 && state.seenBy.length > 0
   const color = isStale ? 'var(--warn)' : age === 0 ? 'var(--blue)' : 'var(--dim)'
-  const words = { x: middleOf(cell).x, width: cell.width - 16 }
+  const old = isStale ? { fill: 'var(--gold-soft)' } : { fill: 'none', color }
+  const paint = age === 0 ? { fill: color, color: 'var(--on-strong)' } : { ...old, dashed: true }
+  const when = age === 0 ? 'now' : [`${plural(age, 'write')} ago`, `${age} ago`]
+  const size = Math.min(30, cell.height * 0.55)
   return (
     <g data-stale={isStale || undefined}>
       <Label
-        {...words}
-        text={age === 0 ? 'now' : [`${plural(age, 'write')} ago`, `${age} ago`]}
+        text={when}
+        x={middleOf(cell).x}
         y={cell.y - 14}
+        width={cell.width - 16}
         size={17}
         weight={640}
         color={color}
       />
-      <rect
-        {...cell}
-        x={cell.x + 5}
-        width={cell.width - 10}
-        rx={10}
-        fill={isStale ? 'var(--gold-soft)' : age === 0 ? color : 'none'}
-        stroke={color}
-        strokeWidth={2}
-        strokeDasharray={age === 0 ? undefined : '6 5'}
-      />
-      <Label
-        {...words}
-        text={state.text}
-        y={middleOf(cell).y}
-        size={Math.min(30, cell.height * 0.55)}
-        weight={700}
-        color={age === 0 ? 'var(--on-strong)' : isStale ? undefined : color}
-      />
+      <Plate {...paint} box={inset(cell, 5, 0)} rx={10} stroke={color} text={state.text} size={size} weight={700} />
     </g>
   )
 }
@@ -80,18 +79,13 @@ export function Sight({ node, states, layout }: { node: NodeView; states: readon
   const cell = age === null ? undefined : cellsOf(service, states.length)[age]
   if (age === null || cell === undefined || board === undefined || robot === undefined) return null
   const from = { x: board.x + middleOf(cell).x, y: board.y + cell.y + cell.height }
+  const sight = curved(from, { x: robot.x, y: robot.y - size * 0.72 }, 'y')
   const color = age > 0 ? 'var(--warn)' : 'var(--blue)'
   const seen = shorten(states.at(-1 - age)?.text ?? '', Math.floor(speech / 13))
   const hasCaughtUp = node.lines.findLast(({ way }) => way === 'to')?.body.includes(`"${SPARE}"`) === true
   return (
     <g data-behind={age} pointerEvents="none">
-      <path
-        d={pathOf(curved(from, { x: robot.x, y: robot.y - size * 0.72 }, 'y'))}
-        fill="none"
-        stroke={color}
-        strokeWidth={3.5}
-        strokeDasharray={age > 0 ? '8 6' : undefined}
-      />
+      <Stroke d={pathOf(sight)} color={color} width={3.5} dash={age > 0 ? '5 9' : undefined} />
       <circle {...{ cx: from.x, cy: from.y }} r={6} fill={color} />
       {speech > 0 && (
         <Bubble

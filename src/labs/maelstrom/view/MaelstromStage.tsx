@@ -1,4 +1,3 @@
-import { useCallback } from 'react'
 import { type Flying, type JudgedAnswer, type ProcessId, who } from '../../../kit/index.ts'
 import { shorten } from '../../../kit/maelstrom.ts'
 import {
@@ -16,8 +15,8 @@ import {
   Server,
   signed,
   type Speech,
-  type Standing,
   useAnswers,
+  useLayout,
   useScene,
   useSpeeches,
   usualSpeech,
@@ -30,8 +29,6 @@ import { Output } from './Output.tsx'
 import { Window } from './Window.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 420 } : { width: 760, height: 310 })
-const noIsland = () => null
-
 function plainMessage({ type }: Flying) {
   const isOk = type.endsWith('_ok')
   return { text: isOk ? 'ok' : type === 'cas' ? 'update' : shorten(type, 12), hollow: isOk || type === 'error' }
@@ -54,11 +51,8 @@ export function MaelstromStage(props: LabProps<MaelstromView>) {
   // A node's messages matter more than the states, once the node is picked or blamed.
   const states = (selected ?? view.blamed) === null ? view.states : null
   const isBehind = (node: NodeView) => states !== null && (ageOf(node, states) ?? 0) > 0
-  const layOut = states === null ? layOutStage : layOutAroundStore
-  const layout = useCallback(
-    (room: Room, processes: readonly Standing[]) => layOut(room, processes, client),
-    [layOut, client],
-  )
+  const isUneasy = view.nodes.some(isBehind)
+  const layout = useLayout(states === null ? layOutStage : layOutAroundStore, client)
   return (
     <Scene
       {...props}
@@ -66,21 +60,24 @@ export function MaelstromStage(props: LabProps<MaelstromView>) {
       {...(states !== null && { message: plainMessage })}
       under={(laid, room) => <Backdrop layout={laid} {...{ room, client }} blamed={view.blamed} />}
       label="The nodes, Maelstrom’s services and a client"
-      island={noIsland}
+      island={() => null}
       mostPills={view.blamed === null ? 8 : 0}
     >
       {(laid) => (
         <>
-          <Nodes view={view} size={laid.size} shown={states === null ? shown : undefined} isBehind={isBehind} />
+          {view.nodes.map((node) => (
+            <Node
+              key={node.id}
+              id={node.id}
+              size={laid.size}
+              isShown={node === shown && states === null}
+              isBlamed={node.id === view.blamed}
+              isBehind={isBehind(node)}
+            />
+          ))}
           <Services view={{ ...view, states }} layout={laid} />
           {states !== null && view.nodes.map((node) => <Sight key={node.id} {...{ node, states }} layout={laid} />)}
-          <Client
-            id={client}
-            layout={laid}
-            wrong={wrong}
-            isPlain={states !== null}
-            isUneasy={view.nodes.some(isBehind)}
-          />
+          <Client id={client} layout={laid} {...{ wrong, isUneasy }} isPlain={states !== null} />
           {shown !== undefined && laid.aside !== null && <Output node={shown} box={laid.aside} />}
         </>
       )}
@@ -89,64 +86,26 @@ export function MaelstromStage(props: LabProps<MaelstromView>) {
 }
 
 function Backdrop(props: { layout: StageLayout; room: Room; blamed: ProcessId | null; client: ProcessId }) {
-  const {
-    layout: { floor, pane, size },
-    room: { width, height },
-    blamed,
-    client,
-  } = props
+  const { room, blamed, client } = props
+  const { floor, pane, size } = props.layout
   return (
     <>
-      <Indoors {...{ width, height, floor }} wall="wall-cool" panels={pane === null ? 0 : size * 0.7} />
+      <Indoors {...room} floor={floor} wall="wall-cool" panels={pane === null ? 0 : size * 0.7} />
       {pane !== null && <Window {...pane} />}
       {blamed !== null && <Wire from={blamed} to={client} color="var(--bad)" />}
     </>
   )
 }
 
-function Nodes(props: {
-  view: MaelstromView
-  size: number
-  shown: NodeView | undefined
-  isBehind: (node: NodeView) => boolean
-}) {
-  const { view, size, shown, isBehind } = props
-  return view.nodes.map((node) => (
-    <Node
-      key={node.id}
-      id={node.id}
-      size={size}
-      isShown={node === shown}
-      isBlamed={node.id === view.blamed}
-      isBehind={isBehind(node)}
-    />
-  ))
-}
-
-interface NodeProps {
-  id: ProcessId
-  size: number
-  isShown: boolean
-  isBlamed: boolean
-  isBehind: boolean
-}
+type NodeProps = { id: ProcessId; size: number } & Record<'isShown' | 'isBlamed' | 'isBehind', boolean>
 
 const Node = memoByValue(function Node({ id, size, isShown, isBlamed, isBehind }: NodeProps) {
   const status = useScene().stopped.get(id) ?? 'up'
+  const [says, color] = isBlamed ? ['gave the wrong answer', 'var(--bad)'] : [status, 'var(--blue)']
   return (
-    <Server
-      id={id}
-      label={`${id}, ${isBlamed ? 'gave the wrong answer' : status}`}
-      data={{ 'data-blamed': isBlamed || undefined }}
-    >
+    <Server id={id} label={`${id}, ${says}`} data={{ 'data-blamed': isBlamed || undefined }}>
       {isBlamed && <circle r={size * 0.72} fill="var(--bad-soft)" stroke="var(--bad)" strokeWidth={2.5} />}
-      <Machine
-        size={size}
-        text={id}
-        color={isBlamed ? 'var(--bad)' : 'var(--blue)'}
-        face={isBlamed || isBehind ? 'worried' : 'calm'}
-        filled={isShown}
-      />
+      <Machine {...{ size, color }} text={id} face={isBlamed || isBehind ? 'worried' : 'calm'} filled={isShown} />
     </Server>
   )
 })
@@ -161,8 +120,7 @@ function Services({ view: { services, states }, layout: { service } }: { view: M
             text={id}
             size={17}
             width={service.width - 6}
-            weight={requests > 0 ? 640 : 400}
-            color={requests > 0 ? undefined : 'var(--dim)'}
+            {...(requests > 0 ? { weight: 640 } : { color: 'var(--dim)' })}
           />
         </>
       ) : (
@@ -196,18 +154,14 @@ function Client({ id, layout, wrong, isPlain, isUneasy }: ClientProps) {
   const { x = 0, y = 0 } = layout.spots.get(id) ?? {}
   const mood = speech === null ? 'calm' : isUneasy ? 'worried' : speech.mood
   const { title, text } = speech ? linesOf(speech) : {}
+  const name = isPlain || who(id) === id ? who(id) : `${who(id)} (${id})`
   const way = layout.narrow ? 1 : -1
   const maxWidth = lobby.width - size * 0.3 - 70
   return (
     <>
       <Server id={id} status="up" label={who(id)}>
         <Person who={who(id)} y={size / 2} {...{ size, mood }} />
-        <Label
-          text={isPlain || who(id) === id ? who(id) : `${who(id)} (${id})`}
-          y={size / 2 + 14}
-          size={size > 100 ? 20 : 15}
-          weight={700}
-        />
+        <Label text={name} y={size / 2 + 14} size={size > 100 ? 20 : 15} weight={700} />
       </Server>
       {title && (
         <Bubble

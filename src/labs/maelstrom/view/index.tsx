@@ -1,5 +1,5 @@
 import { formatInstant, who, tryThis } from '../../../kit/index.ts'
-import { type Caption, type Column, DataTable, type LabProps, type LabView } from '../../../ui/index.ts'
+import { type Caption, type Column, DataTable, type LabProps, type LabView, Section } from '../../../ui/index.ts'
 import { isByHand } from '../view-model/controls.ts'
 import type { LineView, MaelstromView } from '../view-model/view-types.ts'
 import { MaelstromStage, shownNode } from './MaelstromStage.tsx'
@@ -37,11 +37,10 @@ function Output({ view, selected }: LabProps<MaelstromView>) {
   if (node === undefined) return null
   const rows = node.lines.map((line, place) => ({ ...line, place }))
   return (
-    <section className="section">
-      <h3 className="section-title">Last messages of {node.id}</h3>
-      <DataTable columns={COLUMNS} rows={rows} rowKey={({ place }) => String(place)} />
+    <Section title={`Last messages of ${node.id}`}>
+      <DataTable columns={COLUMNS} rows={rows} />
       <h3 className="section-title">Last log lines of {node.id}</h3>
       <p className="maelstrom-text">{node.log.length === 0 ? 'None yet.' : node.log.join('\n')}</p>
-    </section>
+    </Section>
   )
 }

@@ -18,7 +18,7 @@ const SERVICE_HEIGHT = 34
 const MOST_ON_RING = 7
 
 /** The nodes over the services, one client with its answer, and one node's output. A narrow room has no output. */
-export function layOutStage({ width, height, narrow }: Room, processes: readonly Standing[], client: ProcessId) {
+export function layOutStage({ width, height, narrow }: Room, client: ProcessId, processes: readonly Standing[]) {
   const all = inset({ x: 0, y: 0, width, height }, narrow ? 8 : 20, 10)
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const services = ids.filter((id) => SERVICES.some((name) => name === id))
@@ -40,20 +40,9 @@ export function layOutStage({ width, height, narrow }: Room, processes: readonly
   const x = narrow ? lobby.x + 40 : lobby.x + lobby.width - 56
   spots.set(client, { x, y: lobby.y + lobby.height - 26 - person / 2, width: person / 2, height: person })
   const floor = area.y + area.height + 12
-  return {
-    spots,
-    area,
-    lobby,
-    aside,
-    size,
-    person,
-    floor,
-    narrow,
-    /** The width of a node's bubble, and the place of the window. */
-    speech: 0,
-    pane: null as Box | null,
-    service: { width: serviceWidth, height: SERVICE_HEIGHT },
-  }
+  const service = { width: serviceWidth, height: SERVICE_HEIGHT }
+  // Only the layout around the store has a width for a node's bubble, and a place for the window.
+  return { spots, area, lobby, aside, size, person, floor, narrow, service, speech: 0, pane: null as Box | null }
 }
 
 export type StageLayout = ReturnType<typeof layOutStage>
@@ -71,9 +60,9 @@ function placeNodes(area: Box, nodes: readonly ProcessId[]): { size: number; spo
 }
 
 /** One or two nodes and a client stand on the floor, below the states of seq-kv. */
-export function layOutAroundStore(room: Room, processes: readonly Standing[], client: ProcessId): StageLayout {
+export function layOutAroundStore(room: Room, client: ProcessId, processes: readonly Standing[]): StageLayout {
   const { width, height, narrow } = room
-  const usual = layOutStage(room, processes, client)
+  const usual = layOutStage(room, client, processes)
   const nodes = processes.filter(({ id, beside }) => beside === null && !SERVICES.some((name) => name === id))
   const all = inset({ x: 0, y: 0, width, height }, narrow ? 8 : Math.max(20, (width - 1300) / 2), 14)
   const left = narrow ? 0 : Math.max(230, all.width * 0.26)

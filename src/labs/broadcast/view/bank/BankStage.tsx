@@ -9,11 +9,13 @@ import {
   memoByValue,
   Outdoors,
   pathOf,
+  Plate,
   type Room,
   type Route,
   Scene,
   Server,
   type Size,
+  Stroke,
   textWidth,
   usePicture,
 } from '../../../../ui/index.ts'
@@ -106,6 +108,11 @@ function Links({ layout, room, view }: { layout: BankLayout; room: Room; view: B
   const isDense = lanes.length > 12
   const [only] = recording.length === 1 && !room.narrow && ids.length < 4 ? recording : []
   const right = layout.area.width - 18
+  const hasKey = recording.length > 0 && !only && !room.narrow
+  const heading = { y: TITLE / 2 + 3, anchor: 'start' } as const
+  const watched = { size: 18, weight: 700, color: RECORDED }
+  const bands = recording.map((route) => pathOf(route, 0.02, 0.98)).join('')
+  const ways = lanes.map((route) => (isDense ? pathOf(route) : arrow(route))).join('')
   // Coins for a server that does not run are on a link only while they are sent again.
   const title =
     underWay > 0 && view.servers.some(({ status }) => status !== 'up')
@@ -114,44 +121,20 @@ function Links({ layout, room, view }: { layout: BankLayout; room: Room; view: B
   const slowName =
     room.narrow || view.slow.length > 2 ? null : view.slow.length > 1 || right < 700 ? 'slow' : 'slow link'
   return (
-    <g fill="none" strokeLinecap="round" strokeLinejoin="round" pointerEvents="none">
-      <path
-        d={recording.map((route) => pathOf(route, 0.02, 0.98)).join('')}
-        strokeWidth={isDense ? 3 : room.narrow ? 12 : 20}
-        opacity={isDense ? 0.16 : 0.3}
-        style={{ stroke: RECORDED }}
-      />
-      <path
-        d={lanes.map((route) => (isDense ? pathOf(route) : arrow(route))).join('')}
-        strokeWidth={isDense ? 1 : 3}
-        opacity={isDense ? 0.14 : 0.6}
-        style={{ stroke: 'var(--dim)' }}
-      />
+    <>
+      <Stroke d={bands} color={RECORDED} width={isDense ? 3 : room.narrow ? 12 : 20} opacity={isDense ? 0.16 : 0.3} />
+      <Stroke d={ways} width={isDense ? 1 : 3} opacity={isDense ? 0.14 : 0.6} />
       {view.slow.map(({ from, to }) => {
         const route = laneOf(layout.spots, from, to)
         if (route === null) return null
         const at = add(beside(route, view.slow.length > 1 ? 0.7 : 0.3, room.narrow ? 20 : 42), { x: 0, y: 10 }, 1)
         return <SlowLink key={from + to} route={route} at={at} name={slowName} />
       })}
-      {recording.length > 0 && !only && !room.narrow && (
-        <path d={`M${right - 190},${TITLE / 2 + 3}h26`} strokeWidth={16} opacity={0.3} style={{ stroke: RECORDED }} />
-      )}
-      <g fill="var(--ink)">
-        {recording.length > 0 && !only && !room.narrow && (
-          <Label
-            text="being watched"
-            x={right - 148}
-            y={TITLE / 2 + 3}
-            anchor="start"
-            size={18}
-            weight={700}
-            color={RECORDED}
-          />
-        )}
-        <Label text={title} x={16} y={TITLE / 2 + 3} anchor="start" size={room.narrow ? 14 : 18} weight={680} />
-        {only && <Label text="watched" {...beside(only, 0.72, 40)} size={18} weight={700} color={RECORDED} />}
-      </g>
-    </g>
+      {hasKey && <Stroke d={`M${right - 190},${heading.y}h26`} color={RECORDED} width={16} opacity={0.3} />}
+      {hasKey && <Label {...heading} {...watched} text="being watched" x={right - 148} />}
+      <Label {...heading} text={title} x={16} size={room.narrow ? 14 : 18} weight={680} />
+      {only && <Label {...watched} text="watched" {...beside(only, 0.72, 40)} />}
+    </>
   )
 }
 
@@ -168,27 +151,17 @@ interface BranchProps extends Size {
 const Branch = memoByValue(function Branch({ label, recorded, side, ...account }: BranchProps) {
   const { id, width, height } = account
   const box = { x: -width / 2, y: -height / 2, width, height, rx: 0.2 * height }
-  const tag = recorded === null ? null : `recorded ${recorded}`
-  const wide = textWidth(tag ?? '', 16, 700) + 22
+  const text = `recorded ${recorded}`
+  const wide = textWidth(text, 16, 700) + 22
+  const x = Math.max(0, width - wide) / 2
+  const tag = { text, x, width: wide, y: side * (height / 2 + 6), height: 26, rx: 13, size: 16, weight: 700 }
   return (
     <Server id={id} label={label} data={{ 'data-recorded': recorded !== null || undefined }}>
       <Card {...box} />
       {recorded !== null && <rect {...box} fill="none" strokeWidth={3} style={{ stroke: RECORDED }} />}
       <Account {...account} />
       {recorded !== null && height < 66 && <Camera x={width / 2 - 4} y={-height / 2 - 2} size={0.65} />}
-      {tag !== null && height >= 66 && (
-        <g transform={`translate(${Math.max(0, width - wide) / 2 - wide / 2} ${side * (height / 2 + 6)})`}>
-          <rect
-            y={-13}
-            width={wide}
-            height={26}
-            rx={13}
-            strokeWidth={2}
-            style={{ fill: 'var(--panel)', stroke: RECORDED }}
-          />
-          <Label text={tag} x={wide / 2} size={16} weight={700} color={RECORDED} />
-        </g>
-      )}
+      {recorded !== null && height >= 66 && <Plate {...tag} stroke={RECORDED} color={RECORDED} />}
     </Server>
   )
 })

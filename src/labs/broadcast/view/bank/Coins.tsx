@@ -1,16 +1,6 @@
+import { range } from 'd3'
 import { castOf, type ProcessId } from '../../../../kit/index.ts'
-import {
-  add,
-  hueColor,
-  Label,
-  Machine,
-  pathOf,
-  pathThrough,
-  type Point,
-  type Route,
-  type Size,
-  unit,
-} from '../../../../ui/index.ts'
+import { headPath, hueColor, Label, Machine, pathOf, type Point, type Route, type Size } from '../../../../ui/index.ts'
 import { MARKER_HUE } from '../../narration/labels.ts'
 
 export const RECORDED = hueColor(MARKER_HUE)
@@ -33,21 +23,10 @@ function Pile({ x, y, amount, width }: Point & { amount: number; width: number }
   const stacks = Math.ceil(discs / 5)
   const wide = Math.min(0.36 * width, width / Math.max(1, stacks))
   const thick = 0.075 * width
-  return Array.from({ length: discs }, (_, i) => i).map((i) => {
-    const left = x + wide * (Math.floor(i / 5) - stacks / 2)
-    return (
-      <rect
-        key={i}
-        x={left + 1}
-        y={y - thick * ((i % 5) + 1)}
-        width={wide - 2}
-        height={thick}
-        rx={thick / 2}
-        {...GOLD}
-        strokeWidth={1.3}
-      />
-    )
-  })
+  const disc = { ...GOLD, strokeWidth: 1.3, width: wide - 2, height: thick, rx: thick / 2 }
+  return range(discs).map((i) => (
+    <rect key={i} {...disc} x={x + 1 + wide * (Math.floor(i / 5) - stacks / 2)} y={y - thick * ((i % 5) + 1)} />
+  ))
 }
 
 interface AccountProps extends Size {
@@ -58,20 +37,13 @@ interface AccountProps extends Size {
 /** A server beside its coins, centred on the origin. */
 export function Account({ id, balance, width, height }: AccountProps) {
   const hasPile = height >= 66
+  const robot = { x: -0.24 * width, y: 0.05 * height, size: Math.max(42, 0.74 * height) }
   const x = 0.22 * width
+  const [y, size] = hasPile ? [-0.21 * height, 0.32 * height] : [0, 0.44 * height]
   return (
     <>
-      <g transform={`translate(${-0.24 * width} ${0.05 * height})`}>
-        <Machine size={Math.max(42, 0.74 * height)} text={id} color={hueColor(castOf(id).hue)} face="calm" />
-      </g>
-      <Label
-        text={`${balance}`}
-        x={x}
-        y={hasPile ? -0.21 * height : 0}
-        size={(hasPile ? 0.32 : 0.44) * height}
-        width={0.5 * width}
-        weight={750}
-      />
+      <Machine {...robot} text={id} color={hueColor(castOf(id).hue)} />
+      <Label text={`${balance}`} x={x} y={y} size={size} width={0.5 * width} weight={750} />
       {hasPile && <Pile x={x} y={0.38 * height} amount={balance} width={0.46 * width} />}
     </>
   )
@@ -80,9 +52,4 @@ export function Account({ id, balance, width, height }: AccountProps) {
 /** Path data for a link with its arrowhead. */
 export const arrow = (route: Route): string => pathOf(route) + arrowhead(route)
 
-export function arrowhead(route: Route): string {
-  const tip = route(1)
-  const back = unit(tip, route(0.9))
-  const barb = (side: number) => add(add(tip, back, 11), { x: -back.y, y: back.x }, side)
-  return pathThrough([barb(6), tip, barb(-6)])
-}
+export const arrowhead = (route: Route): string => headPath(route(0.9), route(1), 11, 6)

@@ -2,7 +2,6 @@ import { castOf, plural, type ProcessId } from '../../../../kit/index.ts'
 import {
   add,
   Appear,
-  type Box,
   Camera,
   Card,
   distance,
@@ -12,6 +11,7 @@ import {
   memoByValue,
   middleOf,
   pathOf,
+  Plate,
   type Point,
   Presence,
   type Size,
@@ -32,52 +32,29 @@ export const Photograph = memoByValue(function Photograph({ frame, picture, card
   const footer = frame.y + frame.height - top
   const isBlind = photo?.isComplete === true && ids.length > 2 && photo.links.every(({ state }) => state === 'unknown')
   const text = { x, width: picture.width }
+  const isTall = picture.height >= 200
+  const [large, small] = footer > 60 ? [28, 18] : [19, 14]
+  const corner = { x: picture.x + 10, y: picture.y + 19, anchor: 'start' } as const
+  const centre = { x, y: middleOf(picture).y + (isTall ? 14 : 0), width: 0.6 * picture.width }
   return (
     <g role="group" aria-label={`Snapshot: ${headline}`} data-photo={photo?.isComplete ? 'complete' : 'open'}>
       <Card {...frame} rx={6} />
       <rect {...picture} rx={3} style={{ fill: photo === null ? 'var(--grey-soft)' : hueSoft(MARKER_HUE) }} />
       <Tape x={frame.x + frame.width - 34} y={frame.y + 5} />
-      {picture.height >= 200 && (
-        <Label
-          text="Snapshot"
-          x={picture.x + 10}
-          y={picture.y + 19}
-          anchor="start"
-          size={18}
-          weight={680}
-          color={RECORDED}
-        />
-      )}
-      {photo === null && ids.length > 2 && picture.height >= 200 && (
+      {isTall && <Label {...corner} text="Snapshot" size={18} weight={680} color={RECORDED} />}
+      {photo === null && ids.length > 2 && isTall && (
         <g opacity={0.35}>
           <Camera {...middleOf(picture)} size={2} />
         </g>
       )}
-      {isBlind && (
-        <Label
-          text="links not recorded"
-          x={x}
-          y={middleOf(picture).y + (picture.height >= 200 ? 14 : 0)}
-          size={18}
-          width={0.6 * picture.width}
-          weight={650}
-          color={color}
-        />
-      )}
+      {isBlind && <Label {...centre} text="links not recorded" size={18} weight={650} color={color} />}
       <RecordedLinks links={photo?.links ?? []} cards={cards} />
       {ids.map((id, i) => {
         const card = cards.get(id)
         return card && <Slot key={id} id={id} card={card} balance={photo?.balances[i] ?? null} />
       })}
-      <Label
-        {...text}
-        text={headline}
-        y={top + 0.36 * footer}
-        size={footer > 60 ? 28 : 19}
-        weight={750}
-        color={color}
-      />
-      <Label {...text} text={detail} y={top + 0.74 * footer} size={footer > 60 ? 18 : 14} color="var(--dim)" />
+      <Label {...text} text={headline} y={top + 0.36 * footer} size={large} weight={750} color={color} />
+      <Label {...text} text={detail} y={top + 0.74 * footer} size={small} color="var(--dim)" />
     </g>
   )
 })
@@ -163,41 +140,19 @@ const isOn = (at: Point, card: Point & Size, gap: number): boolean =>
 
 function Slot({ id, card, balance }: { id: ProcessId; card: Point & Size; balance: number | null }) {
   const { x, y, width, height } = card
-  const box: Box & { rx: number } = { x: -width / 2, y: -height / 2, width, height, rx: 10 }
-  const isTiny = height < 40
+  const paint = balance === null ? { fill: 'none', stroke: 'var(--field)', dashed: true } : { stroke: RECORDED }
+  const color = balance === null ? 'var(--dim)' : undefined
+  const own = `color-mix(in srgb, ${hueColor(castOf(id).hue)} 75%, var(--ink))`
+  const text = `${balance ?? '?'}`
   return (
     <g transform={`translate(${x} ${y})`} data-slot={id}>
-      <rect
-        {...box}
-        strokeWidth={2}
-        strokeDasharray={balance === null ? '5 5' : undefined}
-        style={balance === null ? { fill: 'none', stroke: 'var(--field)' } : { fill: 'var(--panel)', stroke: RECORDED }}
-      />
-      {isTiny && (
-        <Label
-          text={`${id}${height < 30 ? ': ' : '\n'}${balance ?? '?'}`}
-          lines={2}
-          size={13}
-          weight={650}
-          color={balance === null ? 'var(--dim)' : undefined}
-        />
-      )}
-      {!isTiny && (
+      <Plate {...{ width, height }} {...paint} rx={10} />
+      {height < 40 ? (
+        <Label text={`${id}${height < 30 ? ': ' : '\n'}${text}`} lines={2} size={13} weight={650} color={color} />
+      ) : (
         <>
-          <Label
-            text={id}
-            y={-0.25 * height}
-            size={Math.max(13, 0.28 * height)}
-            weight={750}
-            color={`color-mix(in srgb, ${hueColor(castOf(id).hue)} 75%, var(--ink))`}
-          />
-          <Label
-            text={`${balance ?? '?'}`}
-            y={0.18 * height}
-            size={0.44 * height}
-            weight={750}
-            color={balance === null ? 'var(--dim)' : undefined}
-          />
+          <Label text={id} y={-0.25 * height} size={0.28 * height} weight={750} color={own} />
+          <Label text={text} y={0.18 * height} size={0.44 * height} weight={750} color={color} />
         </>
       )}
     </g>

@@ -51,13 +51,8 @@ export function layOutBank({ width, height, narrow }: Room, processes: readonly 
   const slots = inset({ ...picture, y: picture.y + heading, height: picture.height - heading }, 8, heading > 0 ? 12 : 8)
   const tiny = heading > 0 ? { width: 48, height: 38 } : { width: 62, height: 22 }
   const cards = around(ids, slots, isCrowd ? tiny : { width: 1.45 * small, height: small })
-  return {
-    spots,
-    area,
-    photo: { frame, picture, cards },
-    mostPills: isCrowd ? 8 : 16,
-    route: (from, to) => laneOf(spots, from, to),
-  }
+  const route = (from: ProcessId, to: ProcessId) => laneOf(spots, from, to)
+  return { spots, area, route, photo: { frame, picture, cards }, mostPills: isCrowd ? 8 : 16 }
 }
 
 /** Clockwise from the top left, stretched to fill the box. */

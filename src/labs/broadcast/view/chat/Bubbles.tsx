@@ -3,7 +3,9 @@ import {
   fitText,
   hueColor,
   hueInk,
+  inset,
   Label,
+  Plate,
   type Point,
   Portrait,
   textWidth,
@@ -26,13 +28,8 @@ export function measureLine({ sender, text, place, flag }: Said, width: number, 
   const left = face > 0 ? face + 8 : 0
   const pad = face > 0 ? 0.6 * font : 6
   const words = `${place > 0 ? `#${place} ` : ''}${face > 0 ? '' : `${castName(sender)}: `}${text}`
-  const { lines, size } = fitText(words, {
-    width: width - left - 2 * pad,
-    size: font,
-    least: Math.min(font, 16),
-    lines: 3,
-    font: WEIGHT,
-  })
+  const fit = { width: width - left - 2 * pad, size: font, least: Math.min(font, 16), lines: 3, font: WEIGHT }
+  const { lines, size } = fitText(words, fit)
   const wide = Math.max(...lines.map((line) => textWidth(line, size, WEIGHT))) + 2 * pad
   const tall = size * 1.25 * lines.length + 0.55 * font
   const isFlagBelow = Boolean(flag) && width - left - wide < 90
@@ -49,37 +46,16 @@ export function Line({ said, measures, isPending }: { said: Said; measures: Meas
   const keepsValue = useIsFreePlay() && value !== null
   const rest = width - left - wide - 14
   const paint = isPending ? { fill: 'var(--panel)', stroke: 'var(--dim)' } : { fill: hueColor(hue) }
-  const aside = {
-    x: width - 6,
-    y: isFlagBelow ? tall + 12 : tall / 2,
-    anchor: 'end',
-    width: isFlagBelow ? width - 10 : rest,
-  } as const
+  const words = { x: left + pad, y: tall / 2, anchor: 'start', lines: 3, size, weight: WEIGHT } as const
+  const place = isFlagBelow ? { y: tall + 12, width: width - 10 } : { y: tall / 2, width: rest }
+  const aside = { ...place, x: width - 6, anchor: 'end' } as const
+  const frame = inset({ x: 0, y: 0, width, height }, -4, -3)
   return (
     <g data-line={said.text} data-pending={isPending || undefined} data-flag={flag?.kind}>
-      {flag && (
-        <rect
-          x={-4}
-          y={-3}
-          width={width + 8}
-          height={height + 6}
-          rx={10}
-          strokeWidth={2}
-          style={{ fill: softTone(flag.tone), stroke: TONES[flag.tone] }}
-        />
-      )}
+      {flag && <Plate box={frame} rx={10} fill={softTone(flag.tone)} stroke={TONES[flag.tone]} />}
       {face > 0 && <Portrait who={sender} x={face / 2} y={tall / 2} r={face / 2} />}
       <path d={bubble(left, wide, tall)} strokeWidth={1.6} strokeDasharray="5 4" style={paint} />
-      <Label
-        text={lines.join('\n')}
-        lines={3}
-        x={left + pad}
-        y={tall / 2}
-        anchor="start"
-        size={size}
-        weight={WEIGHT}
-        color={isPending ? 'var(--dim)' : hueInk(hue)}
-      />
+      <Label {...words} text={lines.join('\n')} color={isPending ? 'var(--dim)' : hueInk(hue)} />
       {flag && (
         <Label
           {...aside}

@@ -8,6 +8,7 @@ import {
   type LookOf,
   Machine,
   memoByValue,
+  middleOf,
   Outdoors,
   Person,
   type Room,
@@ -31,13 +32,8 @@ const look: LookOf = ({ type, label, payload }) => {
   if (type === 'Ack') return null
   const letters = Array.from(payload ?? '')
   const most = label === AGAIN ? 12 : 24
-  const text =
-    letters.length > most
-      ? `${letters
-          .slice(0, most - 2)
-          .join('')
-          .trimEnd()}…`
-      : letters.join('')
+  const start = letters.slice(0, most - 2).join('')
+  const text = letters.length > most ? `${start.trimEnd()}…` : letters.join('')
   return label === AGAIN ? { text: `again: ${text}`, hollow: true } : { text, hollow: type === 'Submit' }
 }
 
@@ -130,6 +126,7 @@ function Backdrop({ layout, room, view }: { layout: ChatLayout; room: Room; view
   const sent = view.servers.map((server) => server.sent)
   const sum = sent.reduce((a, b) => a + b)
   const total = `${isNetwork && sum > 1 ? `${sum} copies` : plural(sum, 'message')} sent`
+  const count = [sent.filter(Boolean).length > 1 ? `${sent.join(' + ')} = ${total}` : total, total]
   const order = `${view.order === 'none' ? 'No order' : `Order: ${ORDER_NAMES[view.order]}`}${view.relay ? ', relay' : ''}`
   return (
     <>
@@ -140,7 +137,7 @@ function Backdrop({ layout, room, view }: { layout: ChatLayout; room: Room; view
       </StagePart>
       <StagePart name="count" usually={view.relay}>
         <Label
-          text={[sent.filter(Boolean).length > 1 ? `${sent.join(' + ')} = ${total}` : total, total]}
+          text={count}
           width={0.55 * width}
           x={width - 16}
           y={21}
@@ -170,17 +167,9 @@ function Loss({ layout, world, at }: { layout: ChatLayout } & Pick<LabProps<Chat
     lost && !lost.held && another === undefined && layout.columns.size < 4 && routeIn(layout, lost.from, lost.to)
   if (!route || lost.endsAt > lost.sentAt + 0.7 * (lost.arrivesAt - lost.sentAt)) return null
   const { x, y } = route((lost.endsAt - lost.sentAt) / (lost.arrivesAt - lost.sentAt))
+  const place = { x: x + 14, y, anchor: 'start', width: 0.6 * Math.abs(route(1).x - x) } as const
   return (
-    <Label
-      text={[`lost on its way to ${lost.to}`, 'lost']}
-      x={x + 14}
-      y={y}
-      anchor="start"
-      size={18}
-      width={0.6 * Math.abs(route(1).x - x)}
-      weight={700}
-      color="var(--fault)"
-    />
+    <Label {...place} text={[`lost on its way to ${lost.to}`, 'lost']} size={18} weight={700} color="var(--fault)" />
   )
 }
 
@@ -202,6 +191,9 @@ const Member = memoByValue(function Member(props: MemberProps) {
   const isPuzzled =
     lines.slice(-2).some(({ flag }) => flag !== null) || pending[0]?.kind === 'missing' || options.unlike !== null
   const face = pending.some(({ kind }) => kind === 'held') ? 'calling' : 'calm'
+  const mood = isPuzzled || status === 'down' ? 'worried' : isHappy ? 'happy' : 'calm'
+  const { x } = middleOf(window)
+  const foot = { x, y: window.y + window.height - 32, width: window.width - 12 }
   return (
     <>
       {options.isCovered ? (
@@ -209,36 +201,15 @@ const Member = memoByValue(function Member(props: MemberProps) {
       ) : (
         <ChatWindow server={server} box={window} {...options} />
       )}
-      {person && (
-        <Person
-          {...person}
-          who={id}
-          facing="right"
-          mood={isPuzzled || status === 'down' ? 'worried' : isHappy ? 'happy' : 'calm'}
-        />
-      )}
+      {person && <Person {...person} who={id} facing="right" mood={mood} />}
       <Server id={id} label={label}>
         <Machine size={robot} text={id} color={hueColor(castOf(id).hue)} face={face} crowned={isSequencer} />
       </Server>
       {hasCount && window.height >= 150 && (
-        <Label
-          text={[`${id} sent ${server.sent}`, `sent ${server.sent}`]}
-          x={window.x + window.width / 2}
-          y={window.y + window.height - 32}
-          width={window.width - 12}
-          size={24}
-          weight={700}
-        />
+        <Label {...foot} text={[`${id} sent ${server.sent}`, `sent ${server.sent}`]} size={24} weight={700} />
       )}
       {isSequencer && window.width >= 200 && (
-        <Label
-          text="sequencer"
-          x={window.x + window.width / 2 - 0.58 * robot}
-          y={window.y - 16}
-          anchor="end"
-          size={16}
-          weight={680}
-        />
+        <Label text="sequencer" x={x - 0.58 * robot} y={window.y - 16} anchor="end" size={16} weight={680} />
       )}
     </>
   )

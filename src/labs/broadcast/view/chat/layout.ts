@@ -47,26 +47,20 @@ function layout({ width, height, narrow }: Room, processes: readonly Standing[],
   const columns = new Map<ProcessId, Column>()
   for (const [i, { id }] of processes.entries()) {
     const left = width / 2 + pitch * ((i % across) - across / 2) + gap / 2
-    const window = {
-      x: left + 0.5 * personSize,
-      y: sky + rowHeight * Math.floor(i / across) + robot,
-      width: wide,
-      height: tall,
-    }
+    const y = sky + rowHeight * Math.floor(i / across) + robot
+    const window = { x: left + 0.5 * personSize, y, width: wide, height: tall }
     const person = personSize > 0 ? { x: left + 0.24 * personSize, y: window.y + tall, size: personSize } : null
     spots.set(id, { x: window.x + wide / 2, y: window.y - robot / 2, r: robot / 2 })
     columns.set(id, { window, person })
   }
+  const gapAt = (i: number) => ({ x: width / 2 + pitch * (i - across / 2), y: sky + robot - 16 })
   return {
     spots,
     columns,
     robot,
     font: fontFor(wide, isLow && tall >= 160 ? 230 : tall, narrow),
     hasSideLetters: rows > 1,
-    gaps:
-      rows > 1 || pitch < 150
-        ? []
-        : gapsInRow([...columns.keys()], (i) => ({ x: width / 2 + pitch * (i - across / 2), y: sky + robot - 16 })),
+    gaps: rows > 1 || pitch < 150 ? [] : gapsInRow([...columns.keys()], gapAt),
     labels: [{ x: width / 2, y: height - tall / 2, width, height: tall }],
     mostPills: rows > 1 || (pitch < 200 && processes.length > 3) ? 0 : isLow ? 9 : 6,
     route(from, to) {
@@ -86,11 +80,8 @@ function fontFor(wide: number, tall: number, narrow: boolean): number {
 }
 
 /** Neighbours with room between them talk face to face. All other messages fly over the heads, rightward ones higher. */
-function arc(
-  a: Point,
-  b: Point,
-  { robot, pitch, ceiling, span }: Record<'robot' | 'pitch' | 'ceiling' | 'span', number>,
-): Route {
+function arc(a: Point, b: Point, sky: Record<'robot' | 'pitch' | 'ceiling' | 'span', number>): Route {
+  const { robot, pitch, ceiling, span } = sky
   const way = Math.sign(b.x - a.x)
   const isNext = Math.abs(b.x - a.x) < 1.5 * pitch
   const isLevel = isNext && pitch >= 240

@@ -2,23 +2,12 @@ import type { Size } from '../../../../ui/index.ts'
 import type { ChatLine, ChatServer, Pending } from '../../view-model/view-types.ts'
 import { measureLine, type Measures } from './Bubbles.tsx'
 
-interface Row {
-  said: ChatLine | Pending
-  measures: Measures
-  y: number
-  isPending: boolean
-}
-
 /** The height of the tray's title, and of the reason below its messages. */
 export const TRAY_LINE = 25
 
 /** From the top: the header, the latest lines that fit, the tray of pending messages, and the value. */
-export function layOutWindow(
-  { lines, pending, delivered }: ChatServer,
-  { width, height }: Size,
-  font: number,
-  hasValue: boolean,
-) {
+export function layOutWindow(server: ChatServer, { width, height }: Size, font: number, hasValue: boolean) {
+  const { lines, pending, delivered } = server
   const pad = width >= 170 ? 12 : 6
   const gap = font >= 20 ? 8 : 7
   const header = font >= 20 ? 42 : 31
@@ -40,7 +29,7 @@ export function layOutWindow(
   const full = lines.map(measure(font))
   const shown = fits(full) ? full : lines.map(measure(Math.min(font, 16)))
   while (shown.length > 0 && !fits(shown)) shown.shift()
-  const stack = (rows: typeof shown, top: number, isPending: boolean): Row[] =>
+  const stack = (rows: typeof shown, top: number, isPending: boolean) =>
     rows.map((row, i) => ({ ...row, isPending, y: top + heightOf(rows.slice(0, i)) }))
   const rows = [...stack(shown, topOf(shown.length), false), ...stack(waiting, tray.y + TRAY_LINE + 2, true)]
   return { pad, header, footer, tray, rows, earlier: fits([]) ? delivered - shown.length : 0 }

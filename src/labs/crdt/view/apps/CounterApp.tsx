@@ -1,5 +1,6 @@
+import { range } from 'd3'
 import { castName } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, type Point, textWidth } from '../../../../ui/index.ts'
+import { type Box, clamp, inset, Label, type Point, textWidth } from '../../../../ui/index.ts'
 import { authorOf, signed, sumText } from '../../narration/words.ts'
 import { EVERYBODY } from '../../protocol/counter.ts'
 import type { DeviceView } from '../../view-model/view-types.ts'
@@ -16,15 +17,9 @@ type UnitProps = Point & { size: number; color: string; isTicket: boolean; isHol
 
 function Unit({ x, y, size, color, isTicket, isHollow }: UnitProps) {
   return (
-    <g transform={`translate(${x} ${y}) scale(${size / 26})`} style={{ color }}>
-      <path
-        d={isTicket ? TICKET : HEART}
-        fill={isHollow ? 'none' : 'currentColor'}
-        stroke="currentColor"
-        strokeWidth={1.5}
-        strokeLinejoin="round"
-      />
-      {isTicket && !isHollow && <path d="M5,-7v14" stroke="var(--panel)" strokeWidth={1.5} strokeDasharray="2 2" />}
+    <g transform={`translate(${x} ${y}) scale(${size / 26})`} strokeWidth={1.5} strokeLinejoin="round">
+      <path d={isTicket ? TICKET : HEART} fill={isHollow ? 'none' : color} stroke={color} />
+      {isTicket && !isHollow && <path d="M5,-7v14" stroke="var(--panel)" strokeDasharray="2 2" />}
     </g>
   )
 }
@@ -55,41 +50,20 @@ export function CounterApp(props: AppProps) {
   const room = right - wide - high - 12 - x
   const numberWidth = textWidth(signed(value), size, 750)
   const noun = isTicket ? 'left' : value === 1 ? 'like' : 'likes'
+  const emblem = { x: box.x + 16 + size * 0.37, y, size: size * 0.68 }
+  const count = { text: signed(value), data: { 'data-count': device.id } }
   const rowHeight = Math.min(56, (box.height - head - 8) / rows.length)
+  const rowAt = (i: number) => inset({ ...box, y: box.y + head + 4 + i * rowHeight, height: rowHeight }, 14, 0)
   return (
     <>
-      {!isSlim && (
-        <Unit
-          x={box.x + 16 + size * 0.37}
-          y={y}
-          size={size * 0.68}
-          color="var(--accent)"
-          isTicket={isTicket}
-          isHollow={value <= 0}
-        />
-      )}
-      <Label
-        text={signed(value)}
-        {...{ x, y, size, color }}
-        anchor="start"
-        width={room}
-        weight={750}
-        data={{ 'data-count': device.id }}
-      />
+      {!isSlim && <Unit {...emblem} color="var(--accent)" isTicket={isTicket} isHollow={value <= 0} />}
+      <Label {...count} {...{ x, y, size, color }} anchor="start" width={room} weight={750} />
       {room > numberWidth + 52 && (
         <Label text={noun} x={x + numberWidth + 8} y={y + size * 0.2} anchor="start" size={19} color="var(--dim)" />
       )}
       <Buttons {...props} y={y} high={high} wide={wide} />
       {line > 0 && <TotalsLine {...props} />}
-      {hasRows &&
-        rows.map((total, i) => (
-          <TotalRow
-            key={total.actor}
-            {...total}
-            isTicket={isTicket}
-            box={{ x: box.x + 14, y: box.y + head + 4 + i * rowHeight, width: box.width - 28, height: rowHeight }}
-          />
-        ))}
+      {hasRows && rows.map((total, i) => <TotalRow key={total.actor} {...total} isTicket={isTicket} box={rowAt(i)} />)}
     </>
   )
 }
@@ -97,21 +71,12 @@ export function CounterApp(props: AppProps) {
 /** On a low screen, the rows stand side by side. */
 function TotalsLine({ device: { totals }, box }: AppProps) {
   const width = box.width / totals.length
-  return totals.map(
-    ({ actor, added, subtracted }, i) =>
-      actor !== EVERYBODY && (
-        <Label
-          key={actor}
-          text={`${authorOf(actor)} ${sumText(added, subtracted, false)}`}
-          x={box.x + (i + 0.5) * width}
-          y={box.y + box.height - 12}
-          width={width - 6}
-          size={16}
-          weight={700}
-          color={colorOf(actor)}
-        />
-      ),
-  )
+  const line = { y: box.y + box.height - 12, width: width - 6, size: 16, weight: 700 }
+  return totals.map(({ actor, added, subtracted }, i) => {
+    if (actor === EVERYBODY) return null
+    const text = `${authorOf(actor)} ${sumText(added, subtracted, false)}`
+    return <Label key={actor} {...line} text={text} x={box.x + (i + 0.5) * width} color={colorOf(actor)} />
+  })
 }
 
 /** A story has only the button that it speaks of. */
@@ -167,17 +132,11 @@ function TotalRow({ isTicket, box, ...total }: DeviceView['totals'][number] & { 
     <g data-total={actor}>
       <path d={`M${box.x},${box.y}h${box.width}`} stroke="var(--line)" />
       <Label text={name} x={box.x} y={y} anchor="start" size={size} weight={640} color={color} />
-      {Array.from({ length: drawn }, (_, i) => (
-        <Unit
-          key={`${actor} ${left + i}`}
-          x={left + unit / 2 + (i * step * count) / drawn}
-          y={y}
-          size={unit}
-          color={color}
-          isTicket={isTicket}
-          isHollow={actor === LOST || (i * count) / drawn >= solid}
-        />
-      ))}
+      {range(drawn).map((i) => {
+        const place = (i * count) / drawn
+        const isHollow = actor === LOST || place >= solid
+        return <Unit key={i} x={left + unit / 2 + place * step} size={unit} {...{ y, color, isTicket, isHollow }} />
+      })}
       <Label text={merge} x={end} y={y} anchor="end" size={size} color="var(--dim)" />
       <Label text={sum} x={box.x + box.width} y={y} anchor="end" size={size + 2} weight={700} color={color} />
     </g>

@@ -1,9 +1,9 @@
 import { capitalize, castName } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, Mark, middleOf, textWidth } from '../../../../ui/index.ts'
+import { type Box, clamp, inset, Label, Mark, middleOf, Plate, textWidth } from '../../../../ui/index.ts'
 import { authorOf, idText, ownerOf } from '../../narration/words.ts'
 import type { FieldView } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../authors.ts'
-import { type AppProps, chipWidth, IdChip } from './parts.tsx'
+import { type AppProps, chipWidth, EmptyField, FIELD, HINT, IdChip, WRONG } from './parts.tsx'
 import { WordField } from './WordField.tsx'
 
 interface Row extends FieldView {
@@ -11,6 +11,14 @@ interface Row extends FieldView {
   /** The first conflict, or a write that waits, stands below its field, or beside it on a low screen. */
   conflict: Box | null
 }
+
+/** A dashed slip beside a field. */
+const Slip = ({ box, ...words }: { box: Box; text: string[]; size: number; weight: number }) => (
+  <>
+    <Plate box={box} rx={10} fill="var(--gold-soft)" stroke="var(--notice)" dashed />
+    <Label {...words} box={inset(box, 5)} least={15} color="var(--notice)" />
+  </>
+)
 
 const vectorHeight = ({ showsVector, box }: AppProps): number => (showsVector && box.height >= 150 ? 36 : 0)
 const hasSlip = ({ writes, held }: FieldView): boolean => writes.length > 1 || held !== null
@@ -32,33 +40,23 @@ function layOut(props: AppProps): Row[] {
     const field = { x, y, width, height: unit - gap }
     y += unit
     if (!hasSlip(one)) return { ...one, field, conflict: null }
-    if (!isBelow)
-      return {
-        ...one,
-        field: { ...field, width: width / 2 - 3 },
-        conflict: { ...field, x: x + width / 2, width: width / 2 },
-      }
+    const half = { ...field, width: width / 2 }
+    if (!isBelow) return { ...one, field: { ...half, width: half.width - 3 }, conflict: { ...half, x: x + half.width } }
     y += 0.75 * unit
     return { ...one, field, conflict: { x, y: y - 0.75 * unit, width, height: 0.75 * unit - gap } }
   })
 }
 
-const write = ({ device, dispatch }: AppProps, key: string, value: string): void =>
-  dispatch({ type: 'invoke', client: ownerOf(device.id), operation: { type: 'write', key, value } })
+const invoke = ({ device, dispatch }: AppProps, operation: object): void =>
+  dispatch({ type: 'invoke', client: ownerOf(device.id), operation })
+const write = (props: AppProps, key: string, value: string): void => invoke(props, { type: 'write', key, value })
 
 /** A calendar entry. Each field shows its winning write, and who changed it. */
 export function MapApp(props: AppProps) {
+  const nameOf = ({ field }: Row) => ({ ...field, x: props.box.x + 4, width: field.x - props.box.x - 12 })
   const rows = layOut(props).map((row) => (
     <g key={row.key} data-field={row.key}>
-      <Label
-        text={capitalize(row.key)}
-        x={row.field.x - 8}
-        y={middleOf(row.field).y}
-        anchor="end"
-        size={18}
-        width={row.field.x - props.box.x - 12}
-        color="var(--dim)"
-      />
+      <Label text={capitalize(row.key)} box={nameOf(row)} anchor="end" size={18} color="var(--dim)" />
       <Value {...row} showsIds={props.showsIds} />
       {row.held === null ? <Conflict {...props} row={row} /> : <Held {...row} showsIds={props.showsIds} />}
     </g>
@@ -77,17 +75,7 @@ function VersionVector({ view, device: { seen }, box }: AppProps) {
   return (
     <g data-vector data-stage-part="vector">
       <path d={`M${box.x + 12},${y - 19}h${box.width - 24}`} stroke="var(--line)" />
-      {room > 40 && (
-        <Label
-          text={['Version vector', 'Vector']}
-          x={box.x + 14}
-          y={y}
-          anchor="start"
-          size={18}
-          width={room}
-          color="var(--dim)"
-        />
-      )}
+      {room > 40 && <Label {...HINT} text={['Version vector', 'Vector']} x={box.x + 14} y={y} width={room} />}
       {ids.map((id, i) => leftOf(i) > box.x && <IdChip key={id.actor} id={id} x={leftOf(i)} y={y} size={17} />)}
     </g>
   )
@@ -96,57 +84,28 @@ function VersionVector({ view, device: { seen }, box }: AppProps) {
 function Held({ held, conflict, showsIds }: Row & { showsIds: boolean }) {
   if (held === null || conflict === null) return null
   const cause = showsIds ? idText(held.needs) : authorOf(held.needs.actor)
+  const text = [`${held.value} waits for ${cause}`, `${held.value} waits`]
   return (
     <g data-held>
-      <rect className="crdt-conflict" {...conflict} rx={10} />
-      <Label
-        text={[`${held.value} waits for ${cause}`, `${held.value} waits`]}
-        {...middleOf(conflict)}
-        size={clamp(conflict.height * 0.6, 14, 21)}
-        least={15}
-        width={conflict.width - 10}
-        weight={700}
-        color="var(--notice)"
-      />
+      <Slip box={conflict} text={text} size={clamp(conflict.height * 0.6, 14, 21)} weight={700} />
     </g>
   )
 }
 
 function Value({ field, writes: [winner], isChanged, entered, isPremature, showsIds }: Row & { showsIds: boolean }) {
   const { y } = middleOf(field)
-  const start = { x: field.x + 10, y, anchor: 'start' } as const
   if (winner === undefined || entered !== null)
-    return (
-      <>
-        <rect className="crdt-field" {...field} rx={10} />
-        <Label
-          text={entered === null ? 'Type here' : `Saving ${entered}…`}
-          {...start}
-          size={18}
-          width={field.width - 20}
-          color="var(--dim)"
-        />
-      </>
-    )
+    return <EmptyField box={field} text={entered === null ? 'Type here' : `Saving ${entered}…`} />
   const { id, value } = winner
   const right = field.x + field.width - 10
   const author = `by ${authorOf(id.actor)}`
   const by = field.width < 150 ? 0 : showsIds ? chipWidth(id, 17) : isChanged ? textWidth(author, 16) : 0
+  const paint = isPremature ? WRONG : { ...FIELD, ...(isChanged && { fill: softOf(id.actor) }) }
+  const words = { x: field.x + 10, y, anchor: 'start', width: field.width - by - 26 } as const
   return (
     <>
-      <rect
-        className={isPremature ? 'crdt-wrong' : 'crdt-field'}
-        {...field}
-        rx={10}
-        style={isPremature || !isChanged ? undefined : { fill: softOf(id.actor) }}
-      />
-      <Label
-        text={value}
-        {...start}
-        size={clamp(field.height * 0.55, 17, 32)}
-        width={field.width - by - 26}
-        weight={700}
-      />
+      <Plate {...paint} box={field} />
+      <Label {...words} text={value} size={clamp(field.height * 0.55, 17, 32)} weight={700} />
       {by > 0 && showsIds && <IdChip id={id} x={right - by} y={y} size={Math.min(17, field.height * 0.55)} />}
       {by > 0 && !showsIds && (
         <Label text={author} x={right} y={y} anchor="end" size={16} weight={640} color={colorOf(id.actor)} />
@@ -159,25 +118,13 @@ function Value({ field, writes: [winner], isChanged, entered, isPremature, shows
 function Conflict({ row: { key, writes, conflict }, ...props }: AppProps & { row: Row }) {
   const [, loser, ...others] = writes
   if (conflict === null || loser === undefined) return null
-  const { width, height } = conflict
   const more = others.length > 0 ? ` +${others.length}` : ''
   const by = props.showsIds ? `(${idText(loser.id)})` : `by ${authorOf(loser.id.actor)}`
+  const text = [`Conflict: ${loser.value} ${by}${more}`, `or ${loser.value}${more}`]
+  const label = `Choose the conflicting ${key} ${loser.value} on ${castName(props.device.id)}’s laptop`
   return (
-    <Mark
-      id={`conflict ${props.device.id} ${key}`}
-      label={`Choose the conflicting ${key} ${loser.value} on ${castName(props.device.id)}’s laptop`}
-      at={middleOf(conflict)}
-      onPress={() => write(props, key, loser.value)}
-    >
-      <rect className="crdt-conflict" x={-width / 2} y={-height / 2} width={width} height={height} rx={10} />
-      <Label
-        text={[`Conflict: ${loser.value} ${by}${more}`, `or ${loser.value}${more}`]}
-        size={clamp(height * 0.55, 14, 21)}
-        least={15}
-        width={width - 10}
-        weight={640}
-        color="var(--notice)"
-      />
+    <Mark id={`conflict ${props.device.id} ${key}`} label={label} onPress={() => write(props, key, loser.value)}>
+      <Slip box={conflict} text={text} size={clamp(conflict.height * 0.55, 14, 21)} weight={640} />
     </Mark>
   )
 }
@@ -193,9 +140,7 @@ export function MapFields(props: AppProps) {
       isDown={props.device.status !== 'up'}
       resends={writes.length > 1}
       onEnter={(value) => write(props, key, value)}
-      onClear={() =>
-        props.dispatch({ type: 'invoke', client: ownerOf(props.device.id), operation: { type: 'delete', key } })
-      }
+      onClear={() => invoke(props, { type: 'delete', key })}
     />
   ))
 }

@@ -1,10 +1,10 @@
 import { castName } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, textWidth } from '../../../../ui/index.ts'
+import { boxAround, clamp, inset, Label, Plate, Stroke, textWidth } from '../../../../ui/index.ts'
 import { setProblem } from '../../protocol/refusal.ts'
 import type { Tag } from '../../protocol/set.ts'
 import type { ItemView } from '../../view-model/view-types.ts'
 import { Grocery } from './Grocery.tsx'
-import { actOn, type AppProps, Button, chipWidth, IdChip } from './parts.tsx'
+import { actOn, type AppProps, Button, chipWidth, EmptyField, HINT, IdChip, WRONG } from './parts.tsx'
 import { WordField } from './WordField.tsx'
 
 const LEAST_ROW = 26
@@ -20,17 +20,13 @@ function layOut({ device: { items }, box }: AppProps) {
   const more = items.filter((item) => item.isPresent && !kept.has(item)).length
   const height = Math.min(box.width > 380 ? 104 : 72, space / Math.max(1, Math.ceil(kept.size / columns)))
   const step = (box.width - 10) / columns
+  const cellAt = (i: number) => ({
+    x: box.x + 10 + (i % columns) * step,
+    y: box.y + 4 + Math.floor(i / columns) * height,
+  })
   const rows = items
     .filter((item) => kept.has(item))
-    .map((item, i) => ({
-      item,
-      box: {
-        x: box.x + 10 + (i % columns) * step,
-        y: box.y + 4 + Math.floor(i / columns) * height,
-        width: step - 10,
-        height,
-      },
-    }))
+    .map((item, i) => ({ item, box: { ...cellAt(i), width: step - 10, height } }))
   const [x, y, width] = isInBar
     ? [box.x + 100, box.y - 32, box.width - 226]
     : [box.x + 10, box.y + box.height - high - 7, box.width - 20]
@@ -46,18 +42,9 @@ export function SetApp(props: AppProps) {
       {rows.map(({ item, box }) => (
         <ItemRow key={item.item} {...props} {...item} box={box} />
       ))}
-      <rect className="crdt-field" {...field} rx={8} />
-      <Label
-        text={['Add an item', 'Add']}
-        x={field.x + 10}
-        y={y}
-        anchor="start"
-        size={16}
-        width={field.width - 16}
-        color="var(--dim)"
-      />
+      <EmptyField box={field} text={['Add an item', 'Add']} size={16} />
       {more > 0 && (
-        <Label text={`${more} more`} x={field.x + field.width + 58} y={y} anchor="end" size={14} color="var(--dim)" />
+        <Label {...HINT} text={`${more} more`} x={field.x + field.width + 58} y={y} anchor="end" size={14} />
       )}
     </>
   )
@@ -87,49 +74,22 @@ function ItemRow(props: AppProps & ItemView) {
   const x = box.x + icon + (icon && 8)
   const end = box.x + box.width - 2 * side - 10
   const wide = Math.min(textWidth(item, size), end - x)
-  const button = (place: number): Box => ({
-    x: end + 6 + place * (side + 4),
-    y: y - side / 2,
-    width: side,
-    height: side,
-  })
+  const button = (place: number) => boxAround({ x: end + 6 + side / 2 + place * (side + 4), y }, side / 2, side / 2)
+  const press = (type: 'add' | 'remove') => ({ actor: device.id, onPress: () => actOn(props, { type, item }) })
+  const isBack = isPresent && [props.view.returned, ...props.view.alsoReturned].includes(item)
+  const color = isPresent ? undefined : 'var(--dim)'
   const on = `on ${castName(device.id)}’s laptop`
   return (
     <g data-item={item} data-present={isPresent}>
-      {isPresent && [props.view.returned, ...props.view.alsoReturned].includes(item) && (
-        <rect className="crdt-wrong" {...box} x={box.x - 4} width={box.width + 8} rx={10} />
-      )}
+      {isBack && <Plate {...WRONG} box={inset(box, -4, 0)} />}
       {icon > 0 && <Grocery item={item} x={box.x + icon / 2} y={y} size={icon} isFaint={!isPresent} />}
-      <Label
-        text={item}
-        x={x}
-        y={y}
-        anchor="start"
-        size={size}
-        width={end - x}
-        weight={640}
-        color={isPresent ? undefined : 'var(--dim)'}
-      />
-      {!isPresent && <path className="crdt-strike" d={`M${x - 3},${y + 1}h${wide + 6}`} />}
+      <Label text={item} {...{ x, y, size, color }} anchor="start" width={end - x} weight={640} />
+      {!isPresent && <Stroke d={`M${x - 3},${y + 1}h${wide + 6}`} width={2.2} />}
       {!props.view.mistakes.removeWithoutMark && !props.view.removeIsFinal && (
         <Tags tags={tags} from={x + wide + 2} to={end} y={y} size={clamp(size * 0.75, 14, 26)} />
       )}
-      <Button
-        box={button(0)}
-        text="+"
-        label={`Add ${item} again ${on}`}
-        actor={device.id}
-        onPress={() => actOn(props, { type: 'add', item })}
-      />
-      {isPresent && (
-        <Button
-          box={button(1)}
-          text="×"
-          label={`Remove ${item} ${on}`}
-          actor={device.id}
-          onPress={() => actOn(props, { type: 'remove', item })}
-        />
-      )}
+      <Button box={button(0)} text="+" label={`Add ${item} again ${on}`} {...press('add')} />
+      {isPresent && <Button box={button(1)} text="×" label={`Remove ${item} ${on}`} {...press('remove')} />}
     </g>
   )
 }

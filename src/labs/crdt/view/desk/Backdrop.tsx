@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { Cloud, Outdoors, pathOf, type Room } from '../../../../ui/index.ts'
+import { Cloud, Cross, Outdoors, pathOf, type Room, Stroke } from '../../../../ui/index.ts'
 import type { CrdtView } from '../../view-model/view-types.ts'
 import type { DeskLayout } from './layout.ts'
 
@@ -28,12 +28,12 @@ export function Wires({ layout, devices, isApart }: WiresProps) {
     const route = layout.route?.(a.id, b.id)
     if (!route) return null
     const key = `${a.id} ${b.id}`
-    if (!isApart(a.id, b.id)) return <path key={key} className="crdt-wire" d={pathOf(route)} />
-    const { x, y } = route(0.5)
+    if (!isApart(a.id, b.id)) return <Stroke key={key} d={pathOf(route)} width={2.5} opacity={0.55} />
+    const ends = pathOf(route, 0, 0.42) + pathOf(route, 0.58, 1)
     return (
-      <g key={key} className="crdt-broken" data-broken-link={key}>
-        <path d={pathOf(route, 0, 0.42) + pathOf(route, 0.58, 1)} />
-        <path d={`M${x - 9},${y - 9}l18,18m0,-18l-18,18`} />
+      <g key={key} data-broken-link={key}>
+        <Stroke d={ends} width={2.5} dash="1 8" opacity={0.6} />
+        <Cross {...route(0.5)} r={9} width={4} />
       </g>
     )
   })

@@ -1,4 +1,14 @@
-import { type Box, Label, memoByValue, middleOf, textWidth } from '../../../../ui/index.ts'
+import {
+  type Box,
+  Label,
+  memoByValue,
+  middleOf,
+  Plate,
+  StagePart,
+  Stroke,
+  Tag,
+  textWidth,
+} from '../../../../ui/index.ts'
 import type { DeskLayout } from './layout.ts'
 
 interface NoteProps {
@@ -17,18 +27,15 @@ const ICONS = {
 /** A slip of paper under a laptop. */
 export const Note = memoByValue(function Note({ box, text, color, icon }: NoteProps) {
   const size = Math.min(19, box.height - 10)
-  const widths = text.map((one) => textWidth(one, size) + 56)
-  const fitting = Math.max(
-    0,
-    widths.findIndex((one, i) => one <= box.width || i === text.length - 1),
-  )
-  const width = Math.min(box.width, widths[fitting] ?? 0)
+  const widthOf = (words: string) => textWidth(words, size) + 56
+  const fitting = text.find((words) => widthOf(words) <= box.width) ?? text.at(-1) ?? ''
+  const width = Math.min(box.width, widthOf(fitting))
   const { x, y } = middleOf(box)
   return (
-    <g transform={`translate(${x - width / 2} ${y})`} style={{ color }} data-note={icon}>
-      <rect className="crdt-note" y={-box.height / 2} width={width} height={box.height} rx={8} />
-      <path className="crdt-line" transform="translate(21 0)" d={ICONS[icon]} />
-      <Label text={text[fitting] ?? ''} x={40} anchor="start" size={size} width={width - 46} weight={640} />
+    <g transform={`translate(${x - width / 2 + 21} ${y})`} data-note={icon}>
+      <Plate x={width / 2 - 21} width={width} height={box.height} stroke={color} dashed />
+      <Stroke d={ICONS[icon]} color={color} width={2.2} />
+      <Label text={fitting} x={19} anchor="start" size={size} width={width - 46} weight={640} />
     </g>
   )
 })
@@ -53,32 +60,32 @@ export const Verdict = memoByValue(function Verdict({ box, sign, text }: Judgeme
   const r = box.isLarge ? Math.min(38, box.height / 6) : 13
   const size = box.width > 600 ? 20 : 17
   const wide = textWidth(text, size, 700)
+  const large = box.width > 130 ? 21 : 17
+  const below = { x, y: y + 6, from: 'first', size: large, least: large, width: box.width, lines: 4 } as const
   const at = box.isLarge ? `${x} ${y - r - 14}` : `${x - wide / 2 - 6} ${y}`
   return (
     <g data-verdict={sign} className="before-walls">
-      {!box.isLarge && (
-        <rect x={x - wide / 2 - 22} y={y - 15} width={wide + 52} height={30} rx={15} fill="var(--panel)" />
-      )}
+      {!box.isLarge && <Plate x={x + 4} y={y} width={wide + 52} height={30} rx={15} />}
       <g transform={`translate(${at}) scale(${r / 28})`} aria-hidden="true">
         <circle r={28} style={{ fill: color }} />
         <path d={d} stroke="var(--on-strong)" strokeWidth={sign === 'pending' ? 8 : 5.5} strokeLinecap="round" />
       </g>
-      {box.isLarge ? (
-        <Label
-          text={text}
-          x={x}
-          y={y + 6}
-          from="first"
-          size={box.width > 130 ? 21 : 17}
-          least={box.width > 130 ? 21 : 17}
-          width={box.width}
-          lines={4}
-          weight={700}
-          color={color}
-        />
-      ) : (
-        <Label text={text} x={x + 16} y={y} size={size} weight={700} color={color} />
-      )}
+      <Label {...(box.isLarge ? below : { x: x + 16, y, size })} text={text} weight={700} color={color} />
     </g>
   )
 })
+
+const LAWS = {
+  commutative: 'max(a, b) = max(b, a)',
+  idempotent: 'max(a, a) = a',
+  associative: 'max(max(a, b), c) = max(a, max(b, c))',
+}
+
+/** The law of a counter's merge that a beat shows, in the verdict's place. */
+export function Laws({ box }: { box: Box }) {
+  return Object.entries(LAWS).map(([name, law]) => (
+    <StagePart key={name} name={name} usually={false}>
+      <Tag text={[`${name}: ${law}`, law]} box={box} size={Math.min(24, box.height - 10)} color="var(--accent)" />
+    </StagePart>
+  ))
+}

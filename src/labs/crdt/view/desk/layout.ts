@@ -77,17 +77,10 @@ function inRow({ width, height }: Room, ids: readonly ProcessId[]): Laid {
     const x = left + i * (wide + gap)
     const size = Math.min(side * 1.75, high)
     const facing = i === 0 ? 'right' : 'left'
-    return seat(
-      id,
-      { x, y: top, width: wide, height: high },
-      {
-        standing: isPair
-          ? { x: i === 0 ? x - side / 2 - 6 : x + wide + side / 2 + 6, y: desk + 34, size, facing }
-          : null,
-        aerial: { x: x + wide * (isPair ? 0.62 - 0.24 * i : 0.5), y: top - 22 },
-        note: { x: x - 12, y: desk + (isLow ? 22 : isPair ? 29 : 25), width: wide + 24, height: isLow ? 30 : 36 },
-      },
-    )
+    const owner = { x: i === 0 ? x - side / 2 - 6 : x + wide + side / 2 + 6, y: desk + 34, size, facing } as const
+    const aerial = { x: x + wide * (isPair ? 0.62 - 0.24 * i : 0.5), y: top - 22 }
+    const note = { x: x - 12, y: desk + (isLow ? 22 : isPair ? 29 : 25), width: wide + 24, height: isLow ? 30 : 36 }
+    return seat(id, { x, y: top, width: wide, height: high }, { standing: isPair ? owner : null, aerial, note })
   })
   const verdict = isPair
     ? { x: left + wide + 18, y: top - 10, width: gap - 36, height: high, isLarge: true }
@@ -103,19 +96,10 @@ function stacked({ width, height }: Room, ids: readonly ProcessId[]): Laid {
   const high = Math.min(260, (height - 46) / rows - gap)
   const top = 14 + (height - 46 - rows * (high + gap)) / 2
   const seats = ids.map((id, i) => {
-    const screen = {
-      x: 12 + (i % columns) * (wide + 18),
-      y: top + Math.floor(i / columns) * (high + gap),
-      width: wide,
-      height: high,
-    }
-    const note = {
-      x: screen.x,
-      y: screen.y + high + gap / 2 - 12,
-      width: wide - (columns > 1 ? 0 : rows > 2 ? 76 : 104),
-      height: 24,
-    }
-    return seat(id, screen, { standing: null, aerial: null, note })
+    const x = 12 + (i % columns) * (wide + 18)
+    const y = top + Math.floor(i / columns) * (high + gap)
+    const note = { x, y: y + high + gap / 2 - 12, width: wide - (columns > 1 ? 0 : rows > 2 ? 76 : 104), height: 24 }
+    return seat(id, { x, y, width: wide, height: high }, { standing: null, aerial: null, note })
   })
   return { seats, desk: null, verdict: { x: 0, y: top + rows * (high + gap) - 3, width, height: 30, isLarge: false } }
 }

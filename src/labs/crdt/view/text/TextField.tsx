@@ -25,16 +25,13 @@ export function TextField(props: AppProps) {
   const { view, device } = props
   const box = { ...props.box, height: props.box.height - tilesHeight(props) }
   const { field, controller, letters, refusal, dismiss } = useField(props)
+  const { width, height } = box
   const described = useId()
   const length = Math.max(...view.devices.map(({ value }) => value.length + 12 * (value.split('\n').length - 1)))
   const fontSize = fontSizeFor(box, length, box.height < props.box.height)
   const hasHint = device.status === 'up' && device.made === 0 && box.height >= 150 && length > 0 && length <= 20
   return (
-    <div
-      className="crdt-text"
-      style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-      data-text={device.id}
-    >
+    <div className="crdt-text" style={{ left: box.x, top: box.y, width, height }} data-text={device.id}>
       <div className="crdt-scroll" ref={letTouchScroll} data-drag>
         <div className="crdt-sheet" style={{ fontSize }}>
           <Letters letters={letters} />

@@ -1,8 +1,8 @@
-import { type Box, clamp, Label, StagePart } from '../../../../ui/index.ts'
+import { type Box, clamp, Label, middleOf, Plate, StagePart, Stroke } from '../../../../ui/index.ts'
 import { idText } from '../../narration/words.ts'
 import { type Char, isVisible } from '../../protocol/char-list.ts'
 import { isSameId } from '../../protocol/ids.ts'
-import { type AppProps, chipWidth, IdChip, tombstone } from '../apps/parts.tsx'
+import { type AppProps, chipWidth, HINT, IdChip, Tombstone } from '../apps/parts.tsx'
 import { colorOf, lineOf, softOf } from '../authors.ts'
 
 export const tilesHeight = ({ box, showsIds }: AppProps): number =>
@@ -42,44 +42,24 @@ export function Tiles(props: AppProps) {
   const first = clamp(focusOf(view.devices) - 2, 0, Math.max(0, chars.length - most))
   const top = box.y + box.height - height
   const part = chars.length > most ? `, ${most} of ${chars.length}` : ''
+  const title = [`Characters and their ${byPosition ? 'positions' : 'ids'}${part}`, byPosition ? 'Positions' : 'Ids']
   const shown = chars.slice(first, first + most)
   const width = step - (step > 56 ? 12 : 6)
   const leftOf = (i: number) => box.x + 14 + i * step
   return (
     <StagePart name="ids">
       <path d={`M${box.x + 14},${top}h${room}`} stroke="var(--line)" />
-      {hasTitle && (
-        <Label
-          text={[`Characters and their ${byPosition ? 'positions' : 'ids'}${part}`, byPosition ? 'Positions' : 'Ids']}
-          x={box.x + 14}
-          y={top + 15}
-          anchor="start"
-          size={15}
-          width={room}
-          color="var(--dim)"
-        />
-      )}
+      {hasTitle && <Label {...HINT} text={title} x={box.x + 14} y={top + 15} size={15} width={room} />}
       {shown.map((char, i) => {
         const after = shown.findIndex(({ id }) => isSameId(id, char.left ?? NONE))
         const hasArrow = hasArrows && lineOf(char.id.actor) && (after >= 0 || (char.left === null && first === 0))
         // A longer arrow ends further left, so that two to one tile stay apart.
         const to = after < 0 ? box.x + 8 : leftOf(after) + width * (i - after > 1 ? 0.3 : 0.72)
+        const tile = { x: leftOf(i), y: top + above, width, height: Math.min(high, step * 1.3) }
         return (
           <g key={`${first + i} ${idText(char.id)}`}>
-            <Tile
-              char={char}
-              position={byPosition ? first + i : null}
-              box={{ x: leftOf(i), y: top + above, width, height: Math.min(high, step * 1.3) }}
-            />
-            {hasArrow && (
-              <Arrow
-                from={leftOf(i) + width * 0.35}
-                to={to}
-                y={top + above}
-                actor={char.id.actor}
-                isLong={i - after > 1}
-              />
-            )}
+            <Tile char={char} position={byPosition ? first + i : null} box={tile} />
+            {hasArrow && <Arrow tile={tile} to={to} color={colorOf(char.id.actor)} isLong={i - after > 1} />}
           </g>
         )
       })}
@@ -89,51 +69,40 @@ export function Tiles(props: AppProps) {
 
 /** Points at the character that another was typed after, or at the start. */
 function Arrow({
-  from,
+  tile: { x, y, width },
   to,
-  y,
-  actor,
+  color,
   isLong,
-}: Record<'from' | 'to' | 'y', number> & { actor: string; isLong: boolean }) {
+}: {
+  tile: Box
+  to: number
+  color: string
+  isLong: boolean
+}) {
+  const from = x + width * 0.35
   const peak = y - (isLong ? 26 : 17)
   return (
-    <g style={{ color: colorOf(actor) }}>
-      <path className="crdt-line" d={`M${from},${y}C${from},${peak} ${to},${peak} ${to},${y - 7}`} />
-      <path d={`M${to - 5},${y - 8}h10l-5,8z`} fill="currentColor" />
-    </g>
+    <>
+      <Stroke d={`M${from},${y}C${from},${peak} ${to},${peak} ${to},${y - 7}`} color={color} width={2.2} />
+      <path d={`M${to - 5},${y - 8}h10l-5,8z`} fill={color} />
+    </>
   )
 }
 
-interface TileProps {
-  char: Char
-  position: number | null
-  box: Box
-}
-
-function Tile({ char, position, box }: TileProps) {
+function Tile({ char, position, box }: { char: Char; position: number | null; box: Box }) {
   const { actor } = char.id
   const { x, y, width, height } = box
   const isDeleted = !isVisible(char)
   const color = isDeleted ? 'var(--dim)' : colorOf(actor)
+  const paint = lineOf(actor) ? { fill: softOf(actor), stroke: color } : { fill: 'none', stroke: 'var(--line-strong)' }
+  const text = SYMBOLS[char.char] ?? char.char.replace(/\p{M}/u, '◌$&')
   const under = { x: x + width / 2, y: y + height + 16, size: width > 44 ? 17 : 14 }
   return (
     <g data-tile={isDeleted ? 'tombstone' : 'visible'}>
-      {isDeleted ? (
-        <path className="crdt-tombstone" d={tombstone(box)} />
-      ) : (
-        <rect
-          {...box}
-          rx={8}
-          strokeWidth={2}
-          style={
-            lineOf(actor) ? { fill: softOf(actor), stroke: color } : { fill: 'none', stroke: 'var(--line-strong)' }
-          }
-        />
-      )}
+      {isDeleted ? <Tombstone {...box} /> : <Plate box={box} {...paint} />}
       <Label
-        text={SYMBOLS[char.char] ?? char.char.replace(/\p{M}/u, '◌$&')}
-        x={under.x}
-        y={y + height / 2}
+        text={text}
+        {...middleOf(box)}
         size={Math.max(15, Math.min(width, height) * 0.7)}
         weight={640}
         color={color}

@@ -1,10 +1,10 @@
-import { useCallback } from 'react'
-import { type ProcessId, who, type WorldView } from '../../../../kit/index.ts'
+import { type Flying, type ProcessId, who, type WorldView } from '../../../../kit/index.ts'
 import {
   arcOver,
   type Face,
+  inset,
   type LabProps,
-  type LookOf,
+  type Look,
   Outdoors,
   Person,
   type Room,
@@ -14,6 +14,7 @@ import {
   StagePart,
   TimerArc,
   useAnswers,
+  useLayout,
   useShows,
   useSpeeches,
 } from '../../../../ui/index.ts'
@@ -22,17 +23,15 @@ import type { ElectionView, Hop, ServerView } from '../../view-model/view-types.
 import { Counter } from '../Counter.tsx'
 import { describe } from '../describe.ts'
 import { least } from '../layout.ts'
-import { Alarm, roleTag, Tag, Trail } from '../marks.tsx'
+import { Alarm, Robot, roleTag, Tag, Trail } from '../marks.tsx'
 import { colorOf } from '../paint.ts'
-import { Robot } from '../Robot.tsx'
 import { type BullyLayout, bullyLayout } from './layout.ts'
 
 const WORDS: Record<string, string> = { Election: 'election', Ok: 'ok', Coordinator: 'coordinator' }
 
 const HEART = 'M0 9C-14 0-10-10-4-9q3 0 4 4q1-4 4-4C10-10 14 0 0 9z'
 
-const message: LookOf = ({ type, from, to, payload }, layout) => {
-  const { over, under, isOneRow } = layout as BullyLayout
+function message({ type, from, to, payload }: Flying, { over, under, isOneRow }: BullyLayout): Look {
   // Hearts set out a little apart, or they would pile up on the leader's head.
   if (type === 'Heartbeat')
     return { icon: HEART, color: colorOf(from), route: (share) => over(from, to)(0.3 + 0.7 * share) }
@@ -43,13 +42,9 @@ const message: LookOf = ({ type, from, to, payload }, layout) => {
 
 export function BullyStage(props: LabProps<ElectionView>) {
   const { view, world } = props
-  const ids = view.ring.join(' ')
   const hasCounter = useShows('counter')
   const hasClients = useAnswers().length > 0 || view.servers.some(({ store }) => store.length > 0)
-  const layout = useCallback(
-    (room: Room) => bullyLayout(room, ids.split(' '), hasCounter, hasClients),
-    [ids, hasCounter, hasClients],
-  )
+  const layout = useLayout(bullyLayout, view.ring, hasCounter, hasClients)
   const under = (laid: BullyLayout, { width, height }: Room) => {
     const [{ floor = 0, height: size = 0 } = {}] = laid.spots.values()
     return (
@@ -77,15 +72,7 @@ export function BullyStage(props: LabProps<ElectionView>) {
           {view.servers.map((server) => (
             <Member key={server.id} layout={laid} {...{ view, server, world }} />
           ))}
-          {view.holders.length > 1 && (
-            <Alarm
-              x={laid.alarm.x}
-              y={laid.alarm.y}
-              size={laid.alarm.width > 130 ? 22 : 16}
-              text={`${view.holders.length} leaders`}
-              isViolation={view.blame === 'mistake'}
-            />
-          )}
+          <Alarm {...laid.alarm} view={view} size={laid.alarm.width > 130 ? 22 : 16} />
           {laid.isOneRow && <Clients world={props.world} layout={laid} />}
           <Counter view={view} box={laid.counter} />
         </>
@@ -96,7 +83,7 @@ export function BullyStage(props: LabProps<ElectionView>) {
 
 /** With several leaders, neighbours that follow the same one share a panel in its colour. */
 function Realms({
-  layout: { spots, step },
+  layout,
   servers,
   hasData,
 }: {
@@ -104,6 +91,7 @@ function Realms({
   servers: readonly ServerView[]
   hasData: boolean
 }) {
+  const { spots, step } = layout
   return servers.map(({ id, leader }, i) => {
     if (leader === null || servers[i - 1]?.leader === leader) return null
     const end = servers.findIndex((other, j) => j > i && other.leader !== leader)
@@ -113,12 +101,14 @@ function Realms({
     const gap = step > 130 ? 8 : 1
     const y = last.floor - last.height * 1.42
     const box = {
-      x: first.x - step / 2 + gap,
+      x: first.x - step / 2,
       y,
-      width: last.x - first.x + step - 2 * gap,
+      width: last.x - first.x + step,
       height: last.floor - y + (hasData ? 74 : 44),
     }
-    return <rect key={id} className="election-realm" {...box} rx={18} style={{ color: colorOf(leader) }} />
+    const stroke = colorOf(leader)
+    const fill = `color-mix(in srgb, ${stroke} 12%, var(--panel))`
+    return <rect key={id} {...inset(box, gap, 0)} {...{ fill, stroke }} rx={18} fillOpacity={0.7} strokeWidth={2} />
   })
 }
 
@@ -153,11 +143,7 @@ function Trails({ layout, view, cuts }: { layout: BullyLayout; view: ElectionVie
 }
 
 /** The way of a message that a cut has stopped, or null. Each receiver has its own height, so that every cross shows. */
-function toCut(
-  { spots, step, over, area }: BullyLayout,
-  { from, to }: Pick<Hop, 'from' | 'to'>,
-  cuts: WorldView['cuts'],
-): Route | null {
+function toCut({ spots, step, over, area }: BullyLayout, { from, to }: Hop, cuts: WorldView['cuts']): Route | null {
   const xOf = (id: ProcessId) => spots.get(id)?.x ?? 0
   const way = Math.sign(xOf(to) - xOf(from))
   const gaps = cuts
@@ -188,12 +174,8 @@ function Member(props: { layout: BullyLayout; view: ElectionView; server: Server
     (!view.holders.includes(leader) || world.cuts.some(({ from, to }) => from === leader && to === id))
   const waiting =
     election === 'asking' ? { timer: 'answer', full: answerTimeout } : { timer: 'result', full: resultTimeout }
-  const timer =
-    election !== null
-      ? waiting
-      : isSilent && heartbeat > 0
-        ? { timer: 'silence', full: MISSED_HEARTBEATS * heartbeat }
-        : null
+  const silence = isSilent && heartbeat > 0 ? { timer: 'silence', full: MISSED_HEARTBEATS * heartbeat } : null
+  const timer = election === null ? silence : waiting
   const isDisputed = view.holders.length > 1 && leader !== null
   return (
     <>
@@ -210,8 +192,8 @@ function Member(props: { layout: BullyLayout; view: ElectionView; server: Server
         />
       )}
       {hasTimer && timer !== null && status === 'up' && (
-        <g className="election-timer" transform={`translate(${x + size * 0.5} ${y + size * 0.24})`}>
-          <circle r={r + 4} />
+        <g transform={`translate(${x + size * 0.5} ${y + size * 0.24})`}>
+          <circle r={r + 4} fill="var(--panel)" stroke="var(--line-strong)" />
           <TimerArc process={id} {...timer} radius={r} color={colorOf(id)} />
         </g>
       )}

@@ -84,22 +84,14 @@ export function bullyLayout(
   }
   const alarm = alarmIn(area, room.narrow, step)
   const labels = [...spots.values()].map(({ x, floor }) => ({ x, y: floor + 36, width: step - 8, height: 64 }))
-  return {
-    ...frame,
-    // A cut's label stands at the top of this area.
+  // A cut's label stands at the top of this area.
+  const cuts = {
     area: { ...area, y: area.y + 8, height: area.height - 8 },
-    spots,
-    route,
     labels: [...labels, alarm],
-    alarm,
     cutsAcross: true,
-    gaps: isOneRow ? gapsOf(spots, step) : [],
-    step,
-    isOneRow,
-    clientAt,
-    over,
-    under,
   }
+  const gaps = isOneRow ? gapsOf(spots, step) : []
+  return { ...frame, ...cuts, spots, route, gaps, alarm, step, isOneRow, clientAt, over, under }
 }
 
 /** Between the servers' data, below their tags. */

@@ -1,16 +1,18 @@
-import { useCallback } from 'react'
-import { type ProcessId, timerOf, type WorldView } from '../../../../kit/index.ts'
+import { type Flying, type ProcessId, timerOf, type WorldView } from '../../../../kit/index.ts'
 import {
   Countdown,
   type Face,
   Indoors,
   Label,
   type LabProps,
-  type LookOf,
+  type Look,
+  Plate,
   type Point,
   type Room,
   Scene,
+  Stroke,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
@@ -20,19 +22,18 @@ import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
 import { Counter } from '../Counter.tsx'
 import { describe } from '../describe.ts'
 import { least } from '../layout.ts'
-import { DISC, Disc, Tag, type TagLook } from '../marks.tsx'
-import { colorOf, GOLD, isHollow } from '../paint.ts'
-import { Robot } from '../Robot.tsx'
+import { DISC, Disc, Robot, Tag, type TagLook } from '../marks.tsx'
+import { chip, type ChipLook, colorOf, GOLD, isHollow } from '../paint.ts'
 import { Door } from './Door.tsx'
 import { Paths } from './Paths.tsx'
 import { type LockLayout, lockLayout } from './layout.ts'
 
 const TOKEN = { color: GOLD, ink: '#1d2536' }
 
-const message: LookOf = ({ type, from, to, payload }, layout) => {
+function message({ type, from, to, payload }: Flying, { step }: LockLayout): Look {
   if (type === 'Token') return { text: 'token', ...TOKEN }
   const name = type.toLowerCase()
-  const text = payload && (layout as LockLayout).step > 200 ? `${name}, ${payload}` : (payload ?? name)
+  const text = payload && step > 200 ? `${name}, ${payload}` : (payload ?? name)
   return { text, color: colorOf(type === 'Grant' ? to : from), hollow: isHollow(type) }
 }
 
@@ -49,27 +50,16 @@ export function LockStage(props: LabProps<ElectionView>) {
   const { servers, ring } = view
   const { name, hasNoLock } = titleOf(props.world.config as ElectionConfig)
   const manager = hasNoLock ? null : view.manager
-  const ids = [...(manager ? [manager.id] : []), ...ring].join(' ')
-  const inside = servers
-    .filter(({ lock }) => lock.phase === 'inside')
-    .map(({ id }) => id)
-    .join(' ')
+  const ids = [...(manager ? [manager.id] : []), ...ring]
+  const inside = servers.flatMap(({ id, lock }) => (lock.phase === 'inside' ? id : []))
   const hasCounter = useShows('counter')
   const isFree = useIsFreePlay()
   const isRing = view.algorithm === 'token'
-  const layout = useCallback(
-    (room: Room) => lockLayout(room, ids.split(' '), inside.split(' ').filter(Boolean), { hasCounter, isRing, isFree }),
-    [ids, inside, hasCounter, isRing, isFree],
-  )
-  const under = (laid: LockLayout, { width, height }: Room) => (
+  const layout = useLayout(lockLayout, ids, inside, { hasCounter, isRing, isFree })
+  const under = (laid: LockLayout, room: Room) => (
     <>
-      <Indoors
-        {...{ width, height }}
-        floor={laid.door.y + laid.door.height - 6}
-        panels={laid.size * 0.6}
-        wall="wall-cool"
-      />
-      <Door {...laid.door} inside={Math.max(view.holders.length, Number(inside !== ''))} />
+      <Indoors {...room} floor={laid.door.y + laid.door.height - 6} panels={laid.size * 0.6} wall="wall-cool" />
+      <Door {...laid.door} inside={Math.max(view.holders.length, Number(inside.length > 0))} />
       {laid.title && (
         <Label text={name.replace('–', laid.isBeside ? '–' : '– ')} {...laid.title} anchor="start" weight={700} />
       )}
@@ -110,16 +100,12 @@ function Stay({ layout, world, holder = '' }: { layout: LockLayout; world: World
   return useIsFreePlay() && <Countdown timer={timerOf(world, holder, 'leave')} text="leaves" {...at} />
 }
 
-function Manager({
-  layout,
-  id,
-  status,
-  queue,
-  label,
-}: { layout: LockLayout; label: string } & NonNullable<ElectionView['manager']>) {
+function Manager(props: { layout: LockLayout; label: string } & NonNullable<ElectionView['manager']>) {
+  const { layout, id, status, queue, label } = props
   const spot = layout.spots.get(id)
   const home = layout.homes.get(id)
   if (spot === undefined || home === undefined) return null
+  const title = queue.length > 1 ? 'queue' : 'holder'
   const marks = queue.map((server, i) => ({ id: server, look: i === 0 ? ('filled' as const) : ('hollow' as const) }))
   return (
     <>
@@ -133,13 +119,7 @@ function Manager({
         width={layout.step - 4}
       />
       {layout.isOneRow && queue.length > 0 && (
-        <Discs
-          {...home}
-          width={layout.step}
-          title={queue.length > 1 ? 'queue' : 'holder'}
-          marks={marks}
-          instead={`${queue.length} long`}
-        />
+        <Discs {...home} {...{ title, marks }} width={layout.step} instead={`${queue.length} long`} />
       )}
     </>
   )
@@ -166,6 +146,7 @@ function Member({ layout, view, server }: { layout: LockLayout; view: ElectionVi
   const marks = view.ring
     .filter((other) => other !== id)
     .map((other) => ({ id: other, look: lock.missing.includes(other) ? ('missing' as const) : ('filled' as const) }))
+  const count = `${marks.length - lock.missing.length} of ${marks.length}`
   const token =
     isInside && !layout.isBeside
       ? { x: spot.x + spot.width / 2 + 36, y: spot.y }
@@ -178,14 +159,7 @@ function Member({ layout, view, server }: { layout: LockLayout; view: ElectionVi
         <Tag {...token} text={['token']} width={90} size={17} color={TOKEN.color} ink={TOKEN.ink} filled />
       )}
       {tag !== null && <Tag {...tag} x={at.x} y={at.y + 19} width={width - 4} />}
-      {hasDetails && (
-        <Discs
-          {...at}
-          {...{ width, marks }}
-          title="replies"
-          instead={`${marks.length - lock.missing.length} of ${marks.length}`}
-        />
-      )}
+      {hasDetails && <Discs {...at} {...{ width, marks }} title="replies" instead={count} />}
     </>
   )
 }
@@ -193,7 +167,7 @@ function Member({ layout, view, server }: { layout: LockLayout; view: ElectionVi
 /** The outline that keeps a server's place in the row while it is inside. */
 const Place = ({ id, x, y, size }: Point & { id: ProcessId; size: number }) => (
   <g transform={`translate(${x} ${y - size / 2})`} aria-hidden="true">
-    <rect className="election-place" x={-size * 0.45} y={-size / 2} width={size * 0.9} height={size} rx={size * 0.22} />
+    <Plate {...chip('missing', '')} width={size * 0.9} height={size} rx={size * 0.22} />
     <Label
       text={size > 70 ? `${id}’s place` : id}
       width={size * 0.8}
@@ -215,29 +189,20 @@ function Envelope({ layout, server: { id, lock } }: { layout: LockLayout; server
   const x = hasWords
     ? Math.min(spot.x + spot.width * reach, layout.area.x + layout.area.width - 29)
     : spot.x + spot.width * 0.4
-  const at = `translate(${x} ${spot.y + spot.height * 0.16})`
+  const color = colorOf(id)
+  const size = hasWords ? { y: 5, width: 54, height: 48 } : { y: -3, width: 30, height: 20, rx: 0 }
+  const text = second ? `${lock.deferred.length} held` : `for ${first.to}`
   return (
-    <g
-      className="election-chip"
-      style={{ color: colorOf(id) }}
-      transform={`${at} scale(${hasWords ? 1 : 0.7})`}
-      aria-hidden="true"
-    >
-      {hasWords ? (
-        <rect x={-27} y={-19} width={54} height={48} rx={8} />
-      ) : (
-        <rect x={-15} y={-13} width={30} height={20} />
-      )}
-      <path className="election-trail" d="M-15 -13h30v20h-30zl15 11 15 -11" strokeWidth={2} />
-      {hasWords && <text y={23}>{second ? `${lock.deferred.length} held` : `for ${first.to}`}</text>}
+    <g transform={`translate(${x} ${spot.y + spot.height * 0.16}) scale(${hasWords ? 1 : 0.7})`} aria-hidden="true">
+      <Plate {...chip('hollow', color)} {...size} />
+      <Stroke d="M-15 -13h30v20h-30zl15 11 15 -11" color={color} />
+      {hasWords && <Label text={text} y={18} size={14} weight={640} color={color} />}
     </g>
   )
 }
 
-function tagOf(
-  { id, status, lock: { phase, stamp, clock } }: ServerView,
-  { round, algorithm }: ElectionView,
-): TagLook | null {
+function tagOf({ id, status, lock }: ServerView, { round, algorithm }: ElectionView): TagLook | null {
+  const { phase, stamp, clock } = lock
   if (status !== 'up') return { text: [status, 'off'], color: status === 'down' ? 'var(--fault)' : 'var(--dim)' }
   if (phase === 'idle') return algorithm === 'ricartAgrawala' ? { text: [`clock ${clock}`], color: 'var(--dim)' } : null
   const word = phase === 'inside' ? phase : round.isStuck ? 'stuck' : 'waits'
@@ -249,7 +214,7 @@ function tagOf(
 interface DiscsProps extends Point {
   width: number
   title: string
-  marks: readonly { id: ProcessId; look: 'filled' | 'hollow' | 'missing' }[]
+  marks: readonly { id: ProcessId; look: ChipLook }[]
   /** The words if the discs do not fit. */
   instead: string
 }
@@ -257,26 +222,20 @@ interface DiscsProps extends Point {
 function Discs({ x, y, width, title, marks, instead }: DiscsProps) {
   const step = Math.min(DISC + 12, (width - 2) / marks.length)
   const scale = Math.max(1, step / (DISC + 3))
+  const isTight = step < DISC - 5
+  const discs = marks.map(({ id, look }, i) => {
+    const at = { x: x + (i - (marks.length - 1) / 2) * step, y: y + 41 + 10 * scale }
+    return (
+      <Disc key={id} {...at} {...{ look, scale }} id={idOf(id)} text={step >= DISC && id.length < 3 ? id : undefined} />
+    )
+  })
   return (
     <g aria-hidden="true">
-      {step < DISC - 5 ? (
-        <Label text={instead} x={x} y={y + 50} size={14} weight={640} />
-      ) : (
-        marks.map(({ id, look }, i) => (
-          <Disc
-            key={id}
-            x={x + (i - (marks.length - 1) / 2) * step}
-            y={y + 41 + 10 * scale}
-            id={idOf(id)}
-            text={step >= DISC && id.length < 3 ? id : undefined}
-            {...{ look, scale }}
-          />
-        ))
-      )}
+      {isTight ? <Label text={instead} x={x} y={y + 50} size={14} weight={640} /> : discs}
       <Label
         text={title}
         x={x}
-        y={y + (step < DISC - 5 ? 67 : 51 + 25 * scale)}
+        y={y + (isTight ? 67 : 51 + 25 * scale)}
         size={scale > 1 ? 15 : 14}
         color="var(--dim)"
       />

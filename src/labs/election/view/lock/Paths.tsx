@@ -34,6 +34,7 @@ export function Paths(props: Props & Pick<WorldView, 'cuts'> & { hasNoLock: bool
 function File({ layout: { area, door, isBeside }, view: { file } }: Props) {
   const { count, updates, read } = file
   const reads = Object.entries(read).map(([id, seen]) => `${id} read ${seen}`)
+  const title = [`Visits in the file: ${count}`, `File: ${count}`]
   const isSpoilt = count < updates
   const detail = isSpoilt ? `✕ after ${updates} updates` : reads.slice(0, 2).join(', ')
   const left = door.x + door.width + 6
@@ -41,13 +42,7 @@ function File({ layout: { area, door, isBeside }, view: { file } }: Props) {
   const place = { x: left + width / 2, width, color: isSpoilt ? 'var(--bad)' : undefined }
   return (
     <>
-      <Label
-        {...place}
-        text={[`Visits in the file: ${count}`, `File: ${count}`]}
-        y={area.y + 28}
-        size={isBeside ? 30 : 20}
-        weight={700}
-      />
+      <Label {...place} text={title} y={area.y + 28} size={isBeside ? 30 : 20} weight={700} />
       <Label {...place} text={detail} y={area.y + 62} size={isBeside ? 20 : 14} lines={2} weight={640} />
     </>
   )
@@ -127,18 +122,13 @@ function Losses({ layout, view: { round }, cuts }: Props & Pick<WorldView, 'cuts
     if (route === null) return null
     const end = endOf(route, layout, cuts)
     const { x, y } = route(end)
+    const above = y - (type === 'Token' ? 48 : 30)
     const aside = clamp(x + (route(1).x > route(0).x ? 56 : -56), left, layout.area.x + layout.area.width - 70)
     return (
       <g key={key}>
         <Trail route={route} color={type === 'Token' ? 'var(--gold)' : colorOf(from)} width={4} lostAt={end} />
         {i === (isFree ? lost.size - 1 : 0) && (
-          <Tag
-            text={[`${type.toLowerCase()} lost`]}
-            color="var(--fault)"
-            x={aside}
-            y={y - (type === 'Token' ? 48 : 30)}
-            width={140}
-          />
+          <Tag text={[`${type.toLowerCase()} lost`]} color="var(--fault)" x={aside} y={above} width={140} />
         )}
       </g>
     )

@@ -2,15 +2,14 @@ import type { ReactNode } from 'react'
 import { plural, type ProcessId } from '../../../../kit/index.ts'
 import {
   Arrow,
-  Awaited,
   Card,
+  DiagramStage,
   inset,
   Label,
   type LabProps,
   Machine,
   type Point,
   type Room,
-  Scene,
   TimeLanes,
   useShows,
   useStudy,
@@ -24,37 +23,31 @@ import { colorOf } from '../paint.ts'
 type Props = LabProps<ElectionView>
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 760, height: 290 })
-const layout = () => ({ spots: new Map() })
-const noMessages = () => null
-
-/** A diagram of runs that a study plays. */
-function Played(props: {
+interface PlayedProps {
   of: Props
   label: string
   setups: TurnsSetup[]
   children(runs: Turns[], room: Room): ReactNode
-}) {
-  const runs = useStudy(props.of, 'turns', props.setups)
+}
+
+/** A diagram of runs that a study plays. */
+function Played({ of, label, setups, children }: PlayedProps) {
+  const runs = useStudy(of, 'turns', setups)
   return (
-    <>
-      <Scene {...props.of} label={props.label} {...{ layout, least }} message={noMessages} cuts="none">
-        {(_, room) =>
-          Array.isArray(runs) ? (
-            props.children(runs as Turns[], room)
-          ) : (
-            <Label text={runs ?? ''} x={room.width / 2} y={room.height / 2} />
-          )
-        }
-      </Scene>
-      {runs === null && <Awaited />}
-    </>
+    <DiagramStage {...{ of, label, least }} isBusy={runs === null}>
+      {(room) =>
+        Array.isArray(runs) ? (
+          children(runs as Turns[], room)
+        ) : (
+          <Label text={runs ?? ''} x={room.width / 2} y={room.height / 2} />
+        )
+      }
+    </DiagramStage>
   )
 }
 
-const Figure = ({ id, x, y, size }: Point & { id: ProcessId; size: number }) => (
-  <g transform={`translate(${x} ${y})`}>
-    <Machine size={size} text={id} color={colorOf(id)} face="calm" status="up" />
-  </g>
+const Figure = ({ id, ...place }: Partial<Point> & { id: ProcessId; size: number }) => (
+  <Machine {...place} text={id} color={colorOf(id)} />
 )
 
 /** Two updates of the file along a time axis, with the central lock or without one. */
@@ -80,6 +73,7 @@ function Lanes({ legs, stays, width, height }: Turns & Room) {
           isSafe ? `empty for ${plural(handoverOf({ legs, stays }).length, 'message delay')}` : 'both inside',
           `${isSafe ? '✓' : '✕'} Visits in the file: ${count}`,
         ]
+  const color = isSafe ? 'var(--dim)' : 'var(--bad)'
   const card = inset({ x: 0, y: 0, width, height }, 4)
   return (
     <>
@@ -89,17 +83,10 @@ function Lanes({ legs, stays, width, height }: Turns & Room) {
         headings={[{ text: verdict, color: isSafe ? 'var(--ok)' : 'var(--bad)' }]}
         domain={[0, Math.max(...stays.map(({ to }) => to), ...legs.map(({ at }) => at + 1))]}
         ticks={[]}
-        moments={[
-          {
-            at: Math.min(exit, entry),
-            to: Math.max(exit, entry),
-            text: between,
-            color: isSafe ? 'var(--dim)' : 'var(--bad)',
-          },
-        ]}
+        moments={[{ at: Math.min(exit, entry), to: Math.max(exit, entry), text: between, color }]}
         lanes={(legs.length > 0 ? ['n1', MANAGER, 'n2'] : ['n1', 'n2']).map((id) => ({
           id,
-          figure: (size) => <Figure {...{ id, size }} x={0} y={0} />,
+          figure: (size) => <Figure id={id} size={size} />,
           spans: stays
             .filter((stay) => stay.id === id)
             .map(({ from, to, read }) => ({
@@ -133,15 +120,15 @@ const SETUPS = LOCKS.map(({ algorithm }) => ({ algorithm, skipLock: false, serve
 /** The three locks, each with the messages that hand it from n1 to n4. */
 export const ThreeLocks = (props: Props) => (
   <Played of={props} label="The three locks compared" setups={SETUPS}>
-    {(runs, room) =>
+    {(runs, { width, height, narrow }) =>
       LOCKS.map((lock, i) => (
-        <g key={lock.algorithm} transform={`translate(4 ${2 + (i * (room.height - 2)) / 3})`}>
+        <g key={lock.algorithm} transform={`translate(4 ${2 + (i * (height - 2)) / 3})`}>
           <LockRow
             {...lock}
             legs={runs[i] ? handoverOf(runs[i]) : []}
-            width={room.width - 8}
-            height={room.height / 3 - 9}
-            narrow={room.narrow}
+            width={width - 8}
+            height={height / 3 - 9}
+            narrow={narrow}
           />
         </g>
       ))
@@ -149,39 +136,23 @@ export const ThreeLocks = (props: Props) => (
   </Played>
 )
 
-function LockRow({
-  algorithm,
-  cost,
-  fatal,
-  legs,
-  width,
-  height,
-  narrow,
-}: (typeof LOCKS)[number] & Pick<Turns, 'legs'> & Room) {
+function LockRow(props: (typeof LOCKS)[number] & Pick<Turns, 'legs'> & Room) {
+  const { algorithm, cost, fatal, legs, width, height, narrow } = props
   const hasHandover = useShows('handover')
   const size = narrow ? 44 : Math.min(84, height * 0.62, width * 0.07)
   const [left, y] = narrow ? [34, 30 + height / 2] : [width * 0.41, height * 0.56]
   const at = (hop: number) => ({ x: left + ((width - left - size * 0.8) * hop) / 3, y })
   const [top, pitch] = narrow ? [16, 18] : [height * 0.24, height * 0.27]
-  const words = {
-    x: 16,
-    anchor: 'start',
-    size: narrow ? 13 : 18,
-    width: (narrow ? width : left - size / 2) - 26,
-  } as const
+  const room = (narrow ? width : left - size / 2) - 26
+  const words = { x: 16, anchor: 'start', size: narrow ? 13 : 18, width: room } as const
+  const title = `${LOCK_NAMES[algorithm]}${hasHandover ? `: ${plural(legs.length, 'delay')}` : ''}`
   const hops = hasHandover
     ? legs.map(({ type, to }, i) => ({ text: type.toLowerCase(), to, start: at(i), end: at(i + 1) }))
     : [{ text: '?', to: legs.at(-1)?.to ?? '', start: at(0), end: at(3) }]
   return (
     <>
       <Card x={0} y={0} {...{ width, height }} rx={14} />
-      <Label
-        {...words}
-        text={`${LOCK_NAMES[algorithm]}${hasHandover ? `: ${plural(legs.length, 'delay')}` : ''}`}
-        y={top}
-        size={words.size + 3}
-        weight={700}
-      />
+      <Label {...words} text={title} y={top} size={words.size + 3} weight={700} />
       <Label {...words} text={`Messages per entry: ${cost}`} y={top + pitch} />
       <Label {...words} text={[`Fatal crash: ${fatal}`, `Fatal: ${fatal}`]} y={top + 2 * pitch} />
       <Figure id={legs[0]?.from ?? ''} {...at(0)} size={size} />

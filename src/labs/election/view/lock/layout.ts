@@ -68,31 +68,12 @@ export function lockLayout(
   for (const [id, spot] of spotsInside(door, inside, isBeside ? size : 96)) spots.set(id, spot)
   const sky = { area, isBeside, loop: isRing && isOneRow ? { from: ids.at(-1), depth: below - 52 } : null }
   const labels = [...homes.values()].map(({ x, y }) => ({ x, y: y + 50, width: step - 8, height: 96 }))
-  return {
-    ...frame,
-    spots,
-    route: arcs(spots, sky),
-    homeRoute: arcs(outside, sky),
-    title: isBeside
-      ? door.y > 56
-        ? { x: 20, y: 28, size: 22 }
-        : null
-      : { x: 10, y: door.y + 26, size: 15, width: door.x - 16, lines: 3 },
-    labels,
-    gaps:
-      isOneRow && step >= 90
-        ? gapsInRow(ids, (i) => ({
-            x: hall.x + (hall.width - ids.length * step) / 2 + i * step,
-            y: area.y + area.height - 18,
-          }))
-        : [],
-    homes,
-    door,
-    isBeside,
-    isOneRow,
-    size,
-    step,
-  }
+  const aside = { x: 10, y: door.y + 26, size: 15, width: door.x - 16, lines: 3 }
+  const title = !isBeside ? aside : door.y > 56 ? { x: 20, y: 28, size: 22 } : null
+  const gapAt = (i: number) => ({ x: middleOf(hall).x + (i - ids.length / 2) * step, y: area.y + area.height - 18 })
+  const gaps = isOneRow && step >= 90 ? gapsInRow(ids, gapAt) : []
+  const routes = { route: arcs(spots, sky), homeRoute: arcs(outside, sky) }
+  return { ...frame, ...routes, spots, homes, title, labels, gaps, door, isBeside, isOneRow, size, step }
 }
 
 const spotsInside = (door: Box, inside: readonly ProcessId[], size: number) =>

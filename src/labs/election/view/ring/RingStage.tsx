@@ -1,16 +1,15 @@
-import { useCallback, useMemo } from 'react'
-import { sidesOf } from '../../../../kit/index.ts'
+import { type Flying, sidesOf } from '../../../../kit/index.ts'
 import {
   Bubble,
-  type Face,
   type LabProps,
-  type LookOf,
+  type Look,
   Outdoors,
   type Room,
   Scene,
   StagePart,
   Tree,
   useIsFreePlay,
+  useLayout,
   useShows,
 } from '../../../../ui/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
@@ -19,34 +18,25 @@ import type { ElectionView, Hop, ServerView } from '../../view-model/view-types.
 import { Counter } from '../Counter.tsx'
 import { describe } from '../describe.ts'
 import { least } from '../layout.ts'
-import { Alarm, DISC, Disc, roleTag, Tag, Trail } from '../marks.tsx'
+import { Alarm, DISC, Disc, Robot, roleTag, Tag, Trail } from '../marks.tsx'
 import { colorOf, colorOfId } from '../paint.ts'
-import { Robot } from '../Robot.tsx'
 import { BUBBLE, type RingLayout, ringLayout } from './layout.ts'
 import { isSkipped } from '../../view-model/skips.ts'
 
 /** A message has the colour of the server whose id it carries. */
-const lookAmong =
-  (ids: readonly string[]): LookOf =>
-  ({ type, payload }, layout) => {
-    const color = colorOfId(ids.indexOf(payload ?? '') + 1)
-    return type === 'Elected'
-      ? { text: (layout as RingLayout).step > 150 ? `${payload} wins` : `${payload}`, color, hollow: true }
-      : { text: payload ?? '', color }
-  }
+function lookOf({ servers }: ElectionView, { type, payload }: Flying, { step }: RingLayout): Look {
+  const color = colorOfId(servers.findIndex(({ candidateId }) => `${candidateId}` === payload) + 1)
+  if (type !== 'Elected') return { text: payload ?? '', color }
+  return { text: step > 150 ? `${payload} wins` : `${payload}`, color, hollow: true }
+}
 
 export function RingStage(props: LabProps<ElectionView>) {
   const { view, world } = props
-  const order = view.ring.join(' ')
-  const ids = view.servers.map(({ candidateId }) => candidateId).join(' ')
-  const message = useMemo(() => lookAmong(ids.split(' ')), [ids])
-  const hasCounter = useShows('counter')
+  const message = (flight: Flying, laid: RingLayout) => lookOf(view, flight, laid)
   // Only a ring that skips closes again on each side of a cut.
-  const sides = JSON.stringify((world.config as ElectionConfig).skipDead ? sidesOf(world) : [])
-  const layout = useCallback(
-    (room: Room) => ringLayout(room, order.split(' '), JSON.parse(sides) as string[][], hasCounter),
-    [order, sides, hasCounter],
-  )
+  const sides = (world.config as ElectionConfig).skipDead ? sidesOf(world) : []
+  const layout = useLayout(ringLayout, view.ring, sides, useShows('counter'))
+  const label = `A ring of servers, clockwise: ${view.ring.join(' ')}`
   const under = (laid: RingLayout, room: Room) => (
     <>
       <Road layout={laid} room={room} hops={view.round.hops} />
@@ -57,20 +47,13 @@ export function RingStage(props: LabProps<ElectionView>) {
     </>
   )
   return (
-    <Scene
-      {...props}
-      {...{ layout, under, message, least }}
-      label={`A ring of servers, clockwise: ${order}`}
-      island="none"
-    >
+    <Scene {...props} {...{ label, layout, under, message, least }} island="none">
       {(laid) => (
         <>
           {view.servers.map((server) => (
             <Member key={server.id} layout={laid} {...{ view, server }} />
           ))}
-          {view.holders.length > 1 && (
-            <Alarm {...laid.alarm} text={`${view.holders.length} leaders`} isViolation={view.blame === 'mistake'} />
-          )}
+          <Alarm {...laid.alarm} view={view} />
           <Counter view={view} box={laid.counter} />
         </>
       )}
@@ -87,9 +70,9 @@ function Road({ layout, room, hops }: { layout: RingLayout; room: Room; hops: re
       <Outdoors width={room.width} height={room.height} horizon={horizon} hills={size * 0.6} />
       {!room.narrow && <Tree x={x} y={horizon + 8} size={size / 140} shape="slim" />}
       {loops.map(({ ids, track: { radius, ...box } }) => (
-        <g key={box.x}>
-          <rect className="election-kerb" {...box} rx={radius} strokeWidth={road + 6} />
-          <rect className="election-road" {...box} rx={radius} strokeWidth={road} />
+        <g key={box.x} fill="none">
+          <rect {...box} rx={radius} stroke="var(--scene-wood)" strokeOpacity={0.7} strokeWidth={road + 6} />
+          <rect className="election-road" {...box} rx={radius} stroke="var(--scene-wall)" strokeWidth={road} />
           {ids.map((id, i) => (
             <g key={id} opacity={ids.length === 1 || hops.some(({ from }) => from === id) ? 0 : 0.45}>
               <Trail route={lane(id, ids[(i + 1) % ids.length] ?? id, 0).route} color="var(--dim)" isDashed />
@@ -171,16 +154,8 @@ function Member({ layout, view, server }: { layout: RingLayout; view: ElectionVi
   const tag =
     roleTag(server) ?? (isStuck || isParticipant ? { text, color: isStuck ? 'var(--warn)' : 'var(--dim)' } : null)
   const words = step - size > BUBBLE - 1 && status === 'up' ? wordsOf(server, view) : null
-  const face: Face =
-    leader !== null
-      ? view.round.isStuck
-        ? 'calm'
-        : 'happy'
-      : isStuck
-        ? 'worried'
-        : server.election === null
-          ? 'calm'
-          : 'calling'
+  const unled = isStuck ? 'worried' : server.election === null ? 'calm' : 'calling'
+  const face = leader === null ? unled : view.round.isStuck ? 'calm' : 'happy'
   return (
     <>
       <Robot
@@ -214,16 +189,10 @@ function isAlone(id: string, hops: readonly Hop[]): boolean {
 }
 
 /** A server's latest decision, until it knows the winner. */
-function wordsOf(
-  { id, leader, compared, election, candidateId: own }: ServerView,
-  { round }: ElectionView,
-): string | null {
-  if (leader === id)
-    return round.hops.some((hop) => hop.to === id && hop.id === own && hop.fate === 'arrived')
-      ? `My ${own}\nis back!`
-      : isAlone(id, round.hops)
-        ? 'Nobody\nanswers'
-        : null
+function wordsOf(server: ServerView, { round }: ElectionView): string | null {
+  const { id, leader, compared, election, candidateId: own } = server
+  const isBack = round.hops.some((hop) => hop.to === id && hop.id === own && hop.fate === 'arrived')
+  if (leader === id) return isBack ? `My ${own}\nis back!` : isAlone(id, round.hops) ? 'Nobody\nanswers' : null
   if (leader !== null || election === null) return null
   if (compared === null) return round.starters.includes(id) ? `I start:\nsend ${own}` : null
   if (compared.did === 'forwarded')

@@ -108,18 +108,13 @@ const uprightAt = (x: number, { y, height }: Box): [Point, Point] => [
 ]
 
 /** The servers stand along a closed road. Two `sides` get a road each, if there is room. */
-export function ringLayout(
-  room: Room,
-  ring: readonly ProcessId[],
-  sides: readonly (readonly ProcessId[])[],
-  hasCounter: boolean,
-): RingLayout {
+export function ringLayout(room: Room, ring: readonly ProcessId[], sides: string[][], hasCounter: boolean): RingLayout {
   const frame = frameOf(room, columnsOf(ring) * 64 + 130, hasCounter)
   const { area } = frame
   const road = room.narrow ? 34 : clamp(area.height * 0.125, 36, 60)
   const margin = road / 2 + (room.narrow ? 10 : 18)
   const radius = room.narrow ? 32 : road * 1.1
-  const stepOf = (groups: typeof sides) =>
+  const stepOf = (groups: readonly (readonly ProcessId[])[]) =>
     (area.width - groups.length * (2 * margin + radius)) / groups.reduce((sum, ids) => sum + columnsOf(ids), 0)
   const isSplit = sides.length === 2 && stepOf(sides) >= LEAST_STEP
   const rings = isSplit ? sides.map((side) => ring.filter((id) => side.includes(id))) : [ring]
@@ -152,20 +147,6 @@ export function ringLayout(
   const route = (from: ProcessId, to: ProcessId) => (stops.has(from) && stops.has(to) ? lane(from, to, 0).route : null)
   const labels = [...stops.values()].map(({ x, y }) => ({ x, y, width: tag, height: 28 }))
   const alarm = { x: isSplit ? wall : middleOf(area).x, y: y + road / 2 + 16 }
-  const cutLines = [uprightAt(wall, area)]
-  return {
-    ...frame,
-    ...(isSplit && { cutLines }),
-    spots,
-    route,
-    labels,
-    loops,
-    alarm,
-    road,
-    size,
-    step,
-    tag,
-    stops,
-    lane,
-  }
+  const cuts = { labels, ...(isSplit && { cutLines: [uprightAt(wall, area)] }) }
+  return { ...frame, ...cuts, spots, route, loops, alarm, road, size, step, tag, stops, lane }
 }
