@@ -1,13 +1,15 @@
+import { useState } from 'react'
 import { plural } from '../../../kit/index.ts'
 import type { Exercise } from '../../../kit/programs.ts'
 import { keptPrograms } from '../../../storage/programs.ts'
-import { EarlierVersions, type LabProps, Tool, type Version } from '../../../ui/index.ts'
+import { EarlierVersions, type LabProps, Section, ServerSelect, Tool, type Version } from '../../../ui/index.ts'
 import type { WorkbenchConfig } from '../protocol/config.ts'
+import type { Operation } from '../protocol/state.ts'
 import type { WorkbenchView } from '../view-model/view-types.ts'
-import { AskBar } from './AskBar.tsx'
 import { FullScreen } from './bench/FullScreen.tsx'
 import { openExercise, useWorkspace, type Workspace } from './bench/use-workspace.ts'
 import { addExercise, isExerciseFor, isVersionOf, overwrite } from './program-store.ts'
+import { isWaiting, nextValue, requestsOf, textOf } from './requests.ts'
 
 /** The less common things to do with the program, and the clients' requests. */
 export function ProgramPanel(props: LabProps<WorkbenchView>) {
@@ -15,15 +17,13 @@ export function ProgramPanel(props: LabProps<WorkbenchView>) {
   return (
     <>
       {workspace !== null && <DraftTools {...workspace} />}
-      <section className="section">
-        <h3 className="section-title">Send a request</h3>
+      <Section title="Send a request">
         <AskBar {...props} />
-      </section>
+      </Section>
       {workspace !== null && (
-        <section className="section">
-          <h3 className="section-title">For teachers</h3>
+        <Section title="For teachers">
           <Tool onClick={workspace.tools.assign}>Set and mark an assignment</Tool>
-        </section>
+        </Section>
       )}
     </>
   )
@@ -45,9 +45,8 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
     else openExercise(tools, addExercise(value))
   }
   return (
-    <section className="section">
-      <h3 className="section-title">Your program</h3>
-      <div className="program-tools">
+    <Section title="Your program">
+      <div className="row">
         <Tool
           disabled={refusal}
           title="Start a new run without faults, then run all tests"
@@ -72,6 +71,25 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
           onRestore={restore}
         />
       </div>
-    </section>
+    </Section>
+  )
+}
+
+/** A client sends one of the exercise's requests. */
+function AskBar({ view, dispatch }: LabProps<WorkbenchView>) {
+  const [chosen, choose] = useState('c0')
+  const client = view.clients.find(({ id }) => id === chosen) ?? view.clients[0]
+  if (client === undefined) return null
+  const busy = isWaiting(client) ? `${client.id} waits for an answer` : null
+  const ask = (operation: Operation) => dispatch({ type: 'invoke', client: client.id, operation })
+  return (
+    <div className="row" role="group" aria-label="Client">
+      <ServerSelect label="Client that asks" servers={view.clients} value={client.id} onChange={choose} />
+      {requestsOf(view.exercise, nextValue(view)).map((operation) => (
+        <Tool key={operation.type} disabled={busy} onClick={() => ask(operation)}>
+          {textOf(operation)}
+        </Tool>
+      ))}
+    </div>
   )
 }

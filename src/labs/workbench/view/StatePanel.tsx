@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { LabProps } from '../../../ui/index.ts'
+import { type LabProps, Section } from '../../../ui/index.ts'
 import type { ServerView, WorkbenchView } from '../view-model/view-types.ts'
 
 /** The state of the selected server, or of all servers. */
@@ -11,8 +11,7 @@ export function StatePanel({ view, selected }: LabProps<WorkbenchView>) {
 function ServerState({ id, status, fields }: ServerView) {
   const changed = useChanged(fields)
   return (
-    <section className="section">
-      <h3 className="section-title">{status === 'up' ? id : `${id}, ${status}`}</h3>
+    <Section title={status === 'up' ? id : `${id}, ${status}`}>
       <dl className="program-table">
         {fields.map(({ name, text, size }) => (
           <div key={name}>
@@ -25,7 +24,7 @@ function ServerState({ id, status, fields }: ServerView) {
           </div>
         ))}
       </dl>
-    </section>
+    </Section>
   )
 }
 

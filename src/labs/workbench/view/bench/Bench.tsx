@@ -26,12 +26,7 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
   const isReplay = useBench(({ replay }) => replay?.code === code && Boolean(replay.failure))
   const { exchange } = focusOf(view, null, isReplay)
   useSimplestRun(code, exchange)
-  const handled =
-    isReplay && exchange
-      ? view.servers.length === 1
-        ? `${exchange.request} arrives here`
-        : `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here`
-      : null
+  const handled = isReplay && exchange ? handledText(exchange, view.servers.length) : null
   const showsCrash = useBench((bench) => bench.showsCrash)
   const handler = exchange?.request.split(' ')[0] ?? ''
   const hasRepeated = view.clients.some(({ exchanges }) => exchanges.filter(({ reply }) => reply === '1').length > 1)
@@ -41,6 +36,9 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
   )
   return <Card {...{ exercise, code, programs, warning, marks }} />
 }
+
+const handledText = ({ request, server, verdict }: Exchange, servers: number): string =>
+  servers === 1 ? `${request} arrives here` : `${server} ${verdict === 'ok' ? 'handled' : 'gets'} ${request} here`
 
 /** The first exercise's single request is judged as it plays. */
 function useSimplestRun(code: string, exchange: Exchange | undefined): void {
@@ -84,6 +82,8 @@ function Desk({ workspace, warning, marks }: CardProps & { workspace: Workspace 
     () => failedLines(text, running === text ? violations : NONE, tests),
     [text, running, violations, tests],
   )
+  const restore = () => write(title, { text: usePrograms.getState().drafts[title]?.text ?? '', ran })
+  const run = () => void workspace.run('here')
   const marked = problems.length > 0 ? problems : failed
   return (
     <section className="bench" aria-label="Exercise" data-theme="night" data-short={isShort(exercise) || undefined}>
@@ -92,11 +92,7 @@ function Desk({ workspace, warning, marks }: CardProps & { workspace: Workspace 
         {isTheirs && (
           <p className="bench-note">
             This program came with the run.{' '}
-            <button
-              type="button"
-              className="link-button"
-              onClick={() => write(title, { text: usePrograms.getState().drafts[title]?.text ?? '', ran })}
-            >
+            <button type="button" className="link-button" onClick={restore}>
               Back to what you wrote
             </button>
           </p>
@@ -108,7 +104,7 @@ function Desk({ workspace, warning, marks }: CardProps & { workspace: Workspace 
           problems={marked}
           marks={running === text ? marks : NONE}
           onChange={workspace.edit}
-          onRun={() => void workspace.run('here')}
+          onRun={run}
         />
         <ul className="bench-problems" aria-live="polite">
           {marked.slice(0, MAX_PROBLEMS).map((one) => (
@@ -117,11 +113,7 @@ function Desk({ workspace, warning, marks }: CardProps & { workspace: Workspace 
           {warning !== null && running === text && <li>{warning}</li>}
         </ul>
         <Hint exercise={exercise} />
-        <Tool
-          className="button primary bench-run"
-          disabled={workspace.refusal}
-          onClick={() => void workspace.run('here')}
-        >
+        <Tool className="button primary bench-run" disabled={workspace.refusal} onClick={run}>
           Run tests
         </Tool>
       </div>

@@ -18,6 +18,7 @@ export function EditorLink({ world, programs }: LabProps<WorkbenchView>) {
   const { title = '', hints = [] } = workspace?.exercise ?? {}
   const index = hint?.title === title ? hint.index + 1 : 0
   const isOver = index >= hints.length
+  const nextHint = isOver ? 'Hide hint' : `Hint ${index + 1} of ${hints.length}`
   const isTesting = workspace?.tests?.isRunning === true && workspace.tests.code === workspace.text
   const step = workspace && nextStep(workspace, isSolved, !isAssigned)
   const offers = {
@@ -27,12 +28,7 @@ export function EditorLink({ world, programs }: LabProps<WorkbenchView>) {
     exerciseChecks: workspace?.exercise.checks?.join('\n'),
     step: step?.id,
     refusal: workspace?.refusal ?? (isTesting ? 'The tests are running' : undefined),
-    hint:
-      !allowsHints || isSolved || hints.length === 0
-        ? undefined
-        : isOver
-          ? 'Hide hint'
-          : `Hint ${index + 1} of ${hints.length}`,
+    hint: allowsHints && !isSolved && hints.length > 0 ? nextHint : undefined,
     reference: showsReference ? 'open' : undefined,
   }
   const inputs = useInputs()

@@ -18,19 +18,13 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
   const showsCrash = useBench((bench) => bench.showsCrash)
   const beyond = BEYOND[exercise.exercise as keyof typeof BEYOND]
   const isRow = (part: string) => /^- .+ → /.test(part)
+  const paragraphs = parts.filter((part) => !isRow(part)).map((part) => part.replace(/^- /, '• '))
   return (
     <div className="bench-task">
       <Picker title={exercise.title} tools={tools} />
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long task scrolls */}
       <div className="bench-words" role="group" aria-label="Task" tabIndex={0}>
-        <p>
-          {withCode(
-            parts
-              .filter((part) => !isRow(part))
-              .map((part) => part.replace(/^- /, '• '))
-              .join('\n'),
-          )}
-        </p>
+        <p>{withCode(paragraphs.join('\n'))}</p>
         {names !== undefined && !showsCrash && <p className="bench-names">{withCode(names)}</p>}
         {parts.some(isRow) && names === undefined && (
           <dl>

@@ -44,7 +44,7 @@ export function TestList({ workspace }: { workspace: Workspace }) {
         {isOld && <small> before edit</small>}
       </h3>
       {tests?.problem != null && <p role="alert">{tests.problem}</p>}
-      <ul style={{ '--most': Math.max(...exercise.tests.map(runsOf)) } as object}>
+      <ul className="plain-list" style={{ '--most': Math.max(...exercise.tests.map(runsOf)) } as object}>
         {exercise.tests.map((test, i) => (
           <li key={test.title}>
             <Test test={test} row={tests?.rows[i]} isCurrent={replay?.index === i} onPlay={() => play(i)} />
@@ -66,6 +66,7 @@ function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: 
   const total = runsOf(test)
   const state = failure !== null ? 'failed' : runs === 0 ? 'open' : runs < total ? 'running' : 'passed'
   const share = (count: number) => `${(100 * count) / total}%`
+  const progress = { '--passed': share(runs), '--run': share(failure === null ? runs : runs + 1), '--runs': total }
   const notes = {
     open: plural(total, 'run'),
     running: `${runs} of ${total}`,
@@ -79,11 +80,7 @@ function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: 
         <path d={SIGNS[state]} />
       </svg>
       <b>{test.title}</b>
-      <i
-        style={
-          { '--passed': share(runs), '--run': share(failure === null ? runs : runs + 1), '--runs': total } as object
-        }
-      />
+      <i style={progress as object} />
       <small>{notes[state]}</small>
     </>
   )

@@ -1,29 +1,31 @@
-import { memo, useCallback } from 'react'
-import { type Flying, plural, type ProcessId } from '../../../../kit/index.ts'
+import { memo } from 'react'
+import { type Flying, plural } from '../../../../kit/index.ts'
 import {
   Arc,
   hueColor,
+  Label,
   type LabProps,
   type Look,
   Machine,
   Move,
-  type Placed as Standing,
-  type Room,
+  type Point,
   Scene,
   Server,
   textWidth,
+  useLayout,
   Wire,
 } from '../../../../ui/index.ts'
 import type { WorkbenchConfig } from '../../protocol/config.ts'
-import type { Exchange, ServerView, WorkbenchView } from '../../view-model/view-types.ts'
+import type { ServerView, WorkbenchView } from '../../view-model/view-types.ts'
 import type { Replay } from '../bench-store.ts'
 import { clientName, describe, wordingsOf } from '../describe.ts'
-import { type ClusterLayout, clusterLayout } from './cluster-layout.ts'
+import { type ClusterLayout, clusterLayout, type PairLayout } from './cluster-layout.ts'
 import { Columns } from './Columns.tsx'
 import { Drawers, Tickets } from './Drawers.tsx'
 import { focusOf } from './focus.ts'
 import { Client, Inside } from './Inside.tsx'
 import { Pair } from './Pair.tsx'
+import { repliesOf, useTalk } from './speech.ts'
 import { Workshop } from './Workshop.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
@@ -38,17 +40,10 @@ type ClusterProps = LabProps<WorkbenchView> & {
 /** The servers that run the program. `replay` is the test's run that this is, if any. */
 export function Cluster(props: ClusterProps) {
   const { view, selected, replay } = props
-  const { server, exchange } = focusOf(
-    view,
-    selected,
-    replay !== null || (props.guide === 'script' && props.world.workload === null),
-  )
-  const focus = server?.id ?? ''
-  const { exercise } = view
-  const layout = useCallback(
-    (room: Room, all: readonly Standing[]) => clusterLayout(room, all, focus, exercise),
-    [focus, exercise],
-  )
+  const isScripted = replay !== null || (props.guide === 'script' && props.world.workload === null)
+  const { server, exchange } = focusOf(view, selected, isScripted)
+  const layout = useLayout(clusterLayout, server?.id ?? '', view.exercise)
+  const isPlugged = props.programs !== undefined && !isExampleIn(props)
   return (
     <Scene
       {...props}
@@ -58,11 +53,7 @@ export function Cluster(props: ClusterProps) {
       message={lookOf}
       under={(laid, { width, height }) => (
         <>
-          <Workshop
-            layout={laid}
-            {...{ width, height }}
-            isPlugged={props.programs !== undefined && (props.world.config as WorkbenchConfig).code !== ''}
-          />
+          <Workshop layout={laid} {...{ width, height, isPlugged }} />
           {exchange && !laid.isRow && !laid.pair && !laid.columns && (
             <Wire from={exchange.client} to={exchange.server} color="var(--violet)" />
           )}
@@ -72,101 +63,88 @@ export function Cluster(props: ClusterProps) {
       {(laid, { width, height }) => (
         <>
           {!laid.isRow && !laid.pair && <Heading x={width / 2} y={height < 420 ? 24 : 46} {...headingOf(props)} />}
-          {server && <Marks {...props} {...{ server, exchange }} layout={laid} />}
+          {server && laid.pair && <OnlyServer {...props} server={server} layout={laid} pair={laid.pair} />}
+          {!laid.pair && <Servers {...props} layout={laid} />}
+          {laid.columns && <Columns view={view} layout={laid} columns={laid.columns} />}
+          {server && !laid.pair && !laid.columns && (
+            <>
+              <Inside server={server} layout={laid} />
+              <Client name={clientName(view, exchange?.client)} exchange={exchange} layout={laid} />
+            </>
+          )}
         </>
       )}
     </Scene>
   )
 }
 
-function Marks(props: ClusterProps & { layout: ClusterLayout; server: ServerView; exchange: Exchange | undefined }) {
-  const { view, world, replay, isEdited, layout, server, exchange } = props
+function OnlyServer(props: ClusterProps & { layout: ClusterLayout; pair: PairLayout; server: ServerView }) {
+  const { view, world, replay, isEdited, layout, pair, server } = props
   const { id, status } = server
-  const client = clientName(view, exchange?.client)
-  if (layout.pair === null)
-    return (
-      <>
-        <Servers {...props} />
-        {layout.columns && <Columns view={view} layout={layout} columns={layout.columns} />}
-        {!layout.columns && <Inside server={server} layout={layout} />}
-        {!layout.columns && <Client name={client} exchange={exchange} layout={layout} />}
-      </>
-    )
-  const isExample = (world.config as WorkbenchConfig).code === ''
-  const replies = view.clients.flatMap(({ exchanges }) => exchanges.flatMap(({ reply }) => reply ?? []))
-  const isRepeated = view.exercise === 'unique-ids' && replies.filter((one) => one === exchange?.reply).length > 1
-  const { drawers, isOnWall } = layout.pair
+  const talk = useTalk(view, hasFailed(props))
+  const { exchange, speech } = (!isEdited && talk) || {}
+  const isExample = isExampleIn(props)
+  const names = isExample
+    ? { server: 'Example server', plate: 'example' }
+    : { server: 'Your server', plate: 'your server' }
+  const { drawers, isOnWall } = pair
   const isUnused =
     view.exercise === 'echo' && status === 'up' && server.disk === null && (isExample || server.fields.length === 0)
+  const front =
+    view.exercise === 'unique-ids' ? <Tickets box={drawers} ids={repliesOf(view)} /> : <Drawers box={drawers} />
   return (
     <>
       <Pair
-        {...{ id, status }}
-        exchange={isEdited ? undefined : exchange}
+        {...{ id, status, exchange, speech, pair, isExample }}
         label={describe(view, id)}
-        names={{
-          client,
-          server: isExample ? 'Example server' : 'Your server',
-          plate: isExample ? 'example' : 'your server',
-        }}
-        pair={layout.pair}
+        names={{ ...names, client: clientName(view, talk?.exchange.client) }}
         wall={isOnWall && !isUnused ? layout.inside : null}
-        isExample={isExample}
-        isRepeated={isRepeated}
-        isWrong={hasFailed(props)}
         isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
         hasLanes={!props.showsCrash || status === 'up'}
         news={props.showsCrash ? undefined : newsOf(props, status === 'up' && exchange?.verdict === 'ok')}
       />
       {!layout.isRow && !isUnused && <Inside server={server} layout={layout} />}
-      {!layout.isRow &&
-        (isUnused || isOnWall) &&
-        (view.exercise === 'unique-ids' ? <Tickets box={drawers} ids={replies} /> : <Drawers box={drawers} />)}
+      {!layout.isRow && (isUnused || isOnWall) && front}
     </>
   )
 }
+
+const isExampleIn = ({ world }: ClusterProps): boolean => (world.config as WorkbenchConfig).code === ''
 
 const hasFailed = ({ replay, at }: ClusterProps): boolean => Boolean(replay?.failure) && at >= (replay?.failsAt ?? 0)
 
 /** What the only server says about its program. */
 function newsOf(props: ClusterProps, hasAnswered: boolean): string | undefined {
-  const { isEdited, isSolved, replay, world } = props
+  const { isEdited, isSolved, replay } = props
   if (isEdited) return 'New code? Run the tests, and I will try it.'
   if (hasFailed(props) && !replay?.isSimplest) return 'This run fails the test.'
   if (!hasAnswered) return undefined
-  if ((world.config as WorkbenchConfig).code === '') return 'I am a finished example. Make yours do the same.'
+  if (isExampleIn(props)) return 'I am a finished example. Make yours do the same.'
   return isSolved ? 'I passed every test!' : undefined
 }
 
-function headingOf({ view: { servers }, world, replay, isEdited }: ClusterProps): { title: string; note: string } {
-  const { length } = servers
-  const isExample = (world.config as WorkbenchConfig).code === ''
+function headingOf(props: ClusterProps): { title: string; note: string } {
+  const { replay, isEdited } = props
+  const { length } = props.view.servers
   if (isEdited) return { title: 'Before your edit', note: 'the new program has not run yet' }
   if (replay !== null)
     return {
       title: replay.failure === null ? 'The run that had failed' : 'Where your program fails',
       note: `test “${replay.test}”, shortest run, on ${plural(length, 'server')}`,
     }
-  const program = isExample ? 'an example' : 'your program'
+  const program = isExampleIn(props) ? 'an example' : 'your program'
   return {
     title: length === 1 ? `One server runs ${program}` : `${length} servers run ${program}`,
     note: `${length === 1 ? '' : 'each '}with its own memory and disk`,
   }
 }
 
-function Heading({ x, y, title, note }: { x: number; y: number; title: string; note: string }) {
-  const fontSize = Math.max(14, Math.min(22, (2 * x - 12) / textWidth(title, 1)))
-  return (
-    <>
-      <text className="name mid" x={x} y={y} style={{ fontSize }}>
-        {title}
-      </text>
-      <text className="note mid" x={x} y={y + 22} style={{ fontSize: 2 * x > textWidth(note, 16) ? 16 : 14 }}>
-        {note}
-      </text>
-    </>
-  )
-}
+const Heading = ({ x, y, title, note }: Point & { title: string; note: string }) => (
+  <>
+    <Label text={title} x={x} y={y - 7} width={2 * x - 12} size={22} weight={700} />
+    <Label text={note} className="note" x={x} y={y + 17} size={2 * x > textWidth(note, 16) ? 16 : 14} />
+  </>
+)
 
 function lookOf({ payload, hue, from, to }: Flying): Look {
   const isClient = from.startsWith('c') || to.startsWith('c')
@@ -184,27 +162,16 @@ function Servers({ view, world, layout }: LabProps<WorkbenchView> & { layout: Cl
     const timers = r > 20 && !layout.isRow ? world.processes.find((one) => one.id === id)?.timers : undefined
     const { setAt = 0, dueAt = 0 } = timers?.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? {}
     const fits = (text: string) => r >= 32 && textWidth(text, 14) < r * 2.2
-    const sub =
-      status === 'up'
-        ? (first ? wordingsOf(first) : []).find(fits)
-        : status === 'down' && fits('crashed')
-          ? 'crashed'
-          : r >= 32
-            ? status
-            : undefined
+    const stopped = status === 'down' && fits('crashed') ? 'crashed' : r >= 32 ? status : ''
+    const sub = status === 'up' ? ((first ? wordingsOf(first) : []).find(fits) ?? '') : stopped
     return <ServerUnit key={id} {...{ id, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
   })
 }
 
-interface UnitProps {
-  id: ProcessId
+interface UnitProps extends Point, Pick<ServerView, 'id' | 'leads' | 'term'> {
   label: string
-  leads: boolean
-  term: number | null
-  x: number
-  y: number
   r: number
-  sub: string | undefined
+  sub: string
   /** Its next timer; both are 0 without one. */
   setAt: number
   dueAt: number
@@ -219,9 +186,7 @@ const ServerUnit = memo(function ServerUnit({ id, label, leads, term, x, y, r, s
           <rect x={-r * 0.85} y={r * 0.69} width={r * 1.7} height={r * 0.13} rx={3} fill="var(--scene-wood)" />
           <Machine size={r * 1.42} text={r < 26 ? '' : id} face="calm" crowned={leads} filled={leads} color={color} />
         </g>
-        <text className="note mid" y={r * 0.82 + 9}>
-          {sub}
-        </text>
+        <Label text={sub} className="note" y={r * 0.82 + 4} size={14} />
         {dueAt > 0 && (
           <g transform={`translate(${-r * 0.56} ${-r * 0.71 - (r >= 32 ? 19 : 2)})`}>
             <Arc radius={6} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--dim)" />

@@ -1,4 +1,4 @@
-import { Appear, type Box, middleOf, Presence } from '../../../../ui/index.ts'
+import { Appear, type Box, Label, middleOf, Presence, Stroke } from '../../../../ui/index.ts'
 import { short } from '../../narration/labels.ts'
 
 /** Two shut drawers in the bench's front. */
@@ -9,7 +9,7 @@ export function Drawers({ box }: { box: Box }) {
     return (
       <g key={x} aria-hidden="true">
         <rect {...{ ...box, x, width }} rx={7} fill="var(--scene-light)" stroke="var(--scene-shade)" strokeWidth={4} />
-        <path className="workbench-handle" d={`M${middle.x - 24},${middle.y - 4}v8h48v-8`} />
+        <Stroke d={`M${middle.x - 24},${middle.y - 4}v8h48v-8`} color="#a9773f" width={7} />
       </g>
     )
   })
@@ -24,9 +24,7 @@ export function Ticket({ id, half, isRepeated }: { id: string; half: number; isR
         d={`M-28,${-half}h56q6,0 6,6V-6a6,6 0 0 0 0,12V${half - 6}q0,6 -6,6h-56q-6,0 -6,-6V6a6,6 0 0 0 0,-12V${6 - half}q0,-6 6,-6z`}
         fill={isRepeated ? 'var(--bad)' : 'var(--violet)'}
       />
-      <text className="name mid" y={font * 0.35} style={{ fontSize: Math.max(14, font), fill: 'var(--on-strong)' }}>
-        {short(id, 7)}
-      </text>
+      <Label text={short(id, 7)} size={font} weight={700} color="var(--on-strong)" />
     </>
   )
 }
@@ -40,12 +38,9 @@ export function Tickets({ box, ids }: { box: Box; ids: readonly string[] }) {
   return (
     <g role="img" aria-label={`Ids given out: ${shown.join(', ') || 'none'}`}>
       <rect {...box} rx={12} fill="var(--scene-light)" stroke="var(--scene-shade)" strokeWidth={4} />
-      <text className="name" x={box.x + 18} y={y + 6} style={{ fontSize: 17 }}>
-        Ids given out
-      </text>
+      <Label text="Ids given out" x={box.x + 18} y={y} anchor="start" size={17} weight={700} />
       <Presence>
-        {shown.map((id, i) => (
-          // oxlint-disable-next-line react/no-array-index-key -- ids may repeat
+        {[...shown.entries()].map(([i, id]) => (
           <Appear key={i} x={left + 38 + i * 84} y={y}>
             <Ticket id={id} half={half} isRepeated={ids.indexOf(id) !== ids.lastIndexOf(id)} />
           </Appear>

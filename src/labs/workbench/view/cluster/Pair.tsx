@@ -3,56 +3,64 @@ import {
   type Box,
   Bubble,
   bubbleBox,
+  Cross,
+  Label,
   Machine,
   memoByValue,
-  type Mood,
   overlaps,
   Person,
   Pill,
   Server,
+  type Speech,
+  SpeechBubble,
+  Stroke,
 } from '../../../../ui/index.ts'
 import { short } from '../../narration/labels.ts'
 import type { Exchange, ServerView } from '../../view-model/view-types.ts'
 import { actorOf } from '../describe.ts'
 import type { PairLayout } from './cluster-layout.ts'
+import { isEcho } from './speech.ts'
 
 interface PairProps extends Pick<ServerView, 'id' | 'status'> {
   label: string
   names: { client: string; server: string; plate: string }
+  /** The request on stage, and what its client says. Both are missing before the first one. */
   exchange: Exchange | undefined
+  speech: Speech | undefined
   pair: PairLayout
   /** The memory and the disk, if they hang above the server. */
   wall: Box | null
-  /** The checks reject this run. */
-  isWrong: boolean
   /** No fault can be the reason for a missing reply. */
   isHealthy: boolean
   /** What the server says if it has done nothing wrong. */
   news: string | undefined
   isExample: boolean
-  /** The client has got this id before. */
-  isRepeated: boolean
   hasLanes: boolean
 }
+
+const HELLO: Speech = { title: ['Hello!'], text: ['I will send a request.'], mood: 'calm' }
+const NOBODY: Speech = { title: ['It is down.'], text: ['Nobody would answer me.'], mood: 'worried' }
 
 /** A client and the only server, with the last request and what became of it. */
 export const Pair = memoByValue(function Pair(props: PairProps) {
   const { id, status, label, names, exchange, pair } = props
   const { client, server, ground, unit, font, within, speaks } = pair
-  const { mood, bad, ...words } = clientWords(props)
+  const { speech = status === 'down' ? NOBODY : HELLO } = props
+  const { mood, title, text } = speech
+  const bad = exchange !== undefined && mood === 'worried'
   const isSilent = exchange?.verdict === 'open' && exchange.reply === null && props.isHealthy
   const says = isSilent ? 'I sent no reply.' : props.news
   const maxWidth = within.width / 2 - 8
   const tall = (speaks ? 268 : 230) * unit
   const head = pair.floor - tall - 10
-  const name = { className: 'name mid', style: { fontSize: font * 1.05 } }
+  const name = { size: font * 1.05, weight: 700 }
+  const nameY = (speaks ? head : ground + 21) - 0.37 * font
+  const bubble = { to: { x: client, y: head - font * 1.3 }, shift: -24, size: font, maxWidth, within }
   return (
     <>
-      <g role="img" aria-label={`${names.client}: ${words.title} ${words.text ?? ''}`}>
+      <g role="img" aria-label={`${names.client}: ${title.join()} ${text.join()}`}>
         <Person x={client} y={pair.floor} size={tall} who={actorOf(names.client)} facing="left" mood={mood} />
-        <text {...name} x={client} y={speaks ? head : ground + 21}>
-          {names.client}
-        </text>
+        <Label {...name} text={names.client} x={client} y={nameY} />
       </g>
       <Server {...{ id, label }}>
         <Machine
@@ -63,20 +71,10 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
           face={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'}
         />
       </Server>
-      {!speaks && (
-        <text {...name} x={server} y={ground + 21}>
-          {names.server}
-        </text>
-      )}
-      {exchange && props.hasLanes && <Lanes {...{ exchange, pair }} isWrong={bad === true} isLost={isLost(props)} />}
+      {!speaks && <Label {...name} text={names.server} x={server} y={nameY} />}
+      {exchange && props.hasLanes && <Lanes {...{ exchange, pair }} isWrong={bad} isLost={isLost(props)} />}
       {speaks && (exchange !== undefined || says === undefined) && (
-        <Bubble
-          to={{ x: client, y: head - font * 1.3 }}
-          shift={-24}
-          {...{ ...words, bad, maxWidth, within }}
-          size={font}
-          hue={castOf(actorOf(names.client)).hue}
-        />
+        <SpeechBubble {...bubble} speech={speech} hue={castOf(actorOf(names.client)).hue} />
       )}
       {says && speaks && <Bubble {...serverBubble(says, props)} />}
     </>
@@ -92,71 +90,27 @@ function serverBubble(text: string, { pair, wall }: PairProps) {
   return { ...above, to, side: 'right', size: 14, maxWidth: 210 * unit, shift: -8 } as const
 }
 
-const isEcho = ({ type, values }: Exchange): boolean => type === 'echo' && values.length > 0
 const isLost = ({ status, exchange }: PairProps): boolean => status === 'down' && exchange?.verdict === 'open'
 
-function clientWords(props: PairProps): { title: string; text?: string; mood: Mood; bad?: boolean } {
-  const { exchange, isWrong } = props
-  if (exchange === undefined && props.status === 'down')
-    return { title: 'It is down.', text: 'Nobody would answer me.', mood: 'worried' }
-  if (exchange === undefined) return { title: 'Hello!', text: 'I will send a request.', mood: 'calm' }
-  const { request, type, values, reply, verdict } = exchange
-  const wantsId = type === 'generate' && values.length === 0
-  const value = isEcho(exchange) ? short(values.join(' '), 12) : null
-  const asked = `I sent ${value ?? `“${short(request, 22)}”`}.`
-  if (verdict === 'waiting')
-    return {
-      title: value ? `Send ${value} back, please.` : wantsId ? 'A new id, please.' : short(request, 20),
-      mood: 'calm',
-    }
-  if (reply === null)
-    return { title: 'No answer!', text: value ? `Where is my ${value}?` : asked, mood: 'worried', bad: true }
-  if (verdict !== 'ok') return { title: 'An error!', text: asked, mood: 'worried', bad: true }
-  if (value === null && props.isRepeated)
-    return { title: `Id ${short(reply, 12)} again?`, text: 'That one is taken!', mood: 'worried', bad: true }
-  if (value === null)
-    return {
-      title: `I got ${wantsId ? 'id ' : ''}${short(reply || 'my reply', 14)}.`,
-      mood: props.status === 'up' ? 'happy' : 'calm',
-    }
-  return isWrong
-    ? { title: 'That is not my value!', text: asked, mood: 'worried', bad: true }
-    : { title: `I got ${short(reply, 12)} back!`, mood: 'happy' }
-}
-
-interface LanesProps {
-  exchange: Exchange
-  pair: PairLayout
-  isWrong: boolean
-  isLost: boolean
-}
-
 /** The request above and the reply below. Each is labelled once the exchange is over, because until then it travels. */
-function Lanes({ exchange, pair, isWrong, ...props }: LanesProps) {
+function Lanes(props: { exchange: Exchange; pair: PairLayout; isWrong: boolean; isLost: boolean }) {
+  const { exchange, pair, isWrong } = props
   const { from, to, lanes, font, unit } = pair
   const { request, bodies, reply, verdict } = exchange
   const isOver = verdict !== 'waiting'
   const most = Math.floor((from - to) / 11)
   const back = isWrong ? 'var(--bad)' : props.isLost ? 'var(--dim)' : 'var(--violet)'
-  const note = { fontSize: Math.max(14, font - 3) }
+  const note = { x: (from + to) / 2, size: Math.max(14, font - 3), className: 'note' }
   const pill = (y: number) => `translate(${(from + to) / 2} ${y}) scale(${Math.max(1, 1.25 * unit)})`
+  const there = `M${from},${lanes[0]}H${props.isLost ? to + 30 : `${to}m10,-8l-10,8 10,8`}`
+  const home = `M${to},${lanes[1]}H${from}${reply === null ? '' : 'm-10,-8l10,8 -10,8'}`
   return (
     <g aria-hidden="true">
-      <g className="workbench-lane" stroke="var(--violet)">
-        <path d={`M${from},${lanes[0]}H${props.isLost ? to + 30 : `${to}m10,-8l-10,8 10,8`}`} />
-        {props.isLost && (
-          <path d={`M${to + 2},${lanes[0] - 10}l20,20m0,-20l-20,20`} stroke="var(--fault)" strokeWidth={5} />
-        )}
-      </g>
-      <g className="workbench-lane" stroke={back} opacity={isOver ? 1 : 0.3}>
-        <path d={`M${to},${lanes[1]}H${from}`} strokeDasharray={reply === null ? '1 9' : undefined} />
-        {reply !== null && <path d={`M${from - 10},${lanes[1] - 8}l10,8 -10,8`} />}
-      </g>
-      {[props.isLost ? 'request, lost' : 'request m', 'reply'].map((name, i) => (
-        <text key={name} className="note mid" x={(from + to) / 2} y={(lanes[i] ?? 0) - font * 1.45} style={note}>
-          {name}
-        </text>
-      ))}
+      <Stroke d={there} color="var(--violet)" width={3} />
+      {props.isLost && <Cross x={to + 12} y={lanes[0]} r={10} width={5} />}
+      <Stroke d={home} color={back} width={3} dash={reply === null && '1 9'} opacity={isOver ? 1 : 0.3} />
+      <Label {...note} text={props.isLost ? 'request, lost' : 'request m'} y={lanes[0] - font * 1.75} />
+      <Label {...note} text="reply" y={lanes[1] - font * 1.75} />
       {isOver && (
         <>
           <g transform={pill(lanes[0])}>

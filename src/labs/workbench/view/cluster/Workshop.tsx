@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { Box } from '../../../../ui/index.ts'
+import { type Box, Stroke } from '../../../../ui/index.ts'
 import type { ClusterLayout, PairLayout } from './cluster-layout.ts'
 
 /* The room behind the servers. The wall and the bench continue under the editor, as `workbench.css` draws them. */
@@ -31,12 +31,7 @@ export const Workshop = memo(function Workshop({ layout, width, height, isPlugge
         </>
       )}
       {pair?.isOnWall && <Cutaway box={inside} pair={pair} />}
-      {pair && !isRow && isPlugged && (
-        <path
-          className="workbench-cable"
-          d={`M0,${ground - 110 * pair.unit}C${pair.server * 0.3},${ground - 110 * pair.unit} ${-pair.server * 0.1},${ground + 20} ${pair.server},${ground - 30 * pair.unit}`}
-        />
-      )}
+      {pair && !isRow && isPlugged && <Stroke d={cableTo(pair)} color="#566686" width={5} />}
       {end < width && (
         <>
           <rect y={ground} width={width} height={height - ground} fill="var(--scene-wall-cool)" />
@@ -50,10 +45,13 @@ export const Workshop = memo(function Workshop({ layout, width, height, isPlugge
   )
 })
 
+const cableTo = ({ server, ground, unit }: PairLayout): string =>
+  `M0,${ground - 110 * unit}C${server * 0.3},${ground - 110 * unit} ${-server * 0.1},${ground + 20} ${server},${ground - 30 * unit}`
+
 /** A frame around the memory and the disk, which points at the server that has them. */
 function Cutaway({ box: { x, y, width, height }, pair: { server, ground, unit } }: { box: Box; pair: PairLayout }) {
   return (
-    <g className="workbench-cutaway">
+    <g fill="color-mix(in srgb, var(--blue) 24%, var(--scene-wall-cool))">
       <rect x={x - 12} y={y - 12} width={width + 24} height={height + 24} rx={24} />
       <path d={`M${server - 34 * unit},${y + height}h${68 * unit}L${server},${ground - 238 * unit}z`} />
     </g>

@@ -28,7 +28,6 @@ export interface ClusterLayout extends Layout {
   /** The top of the bench. */
   ground: number
   r: number
-  servers: readonly Point[]
   client: Box
   inside: Box
   /** Set if there is one server, and room to draw it large beside its client. */
@@ -72,9 +71,9 @@ export interface ColumnsLayout {
 /** `focus` is turned to the bottom of the ring. All clients share one figure. An echo needs no memory or disk. */
 export function clusterLayout(
   room: Room,
-  processes: readonly Standing[],
   focus: ProcessId,
   exercise: ExerciseName,
+  processes: readonly Standing[],
 ): ClusterLayout {
   const { width, height } = room
   const isEcho = exercise === 'echo'
@@ -104,14 +103,11 @@ export function clusterLayout(
     const b = spots.get(to)
     return a && b && !isRow && (a === figure) !== (b === figure) ? around(a, b, servers, r) : undefined
   }
-  return { spots, area, isRow, isSmall, ground, r, servers, client, inside, route, pair: null, columns: null }
+  return { spots, area, isRow, isSmall, ground, r, client, inside, route, pair: null, columns: null }
 }
 
-function columnsLayout(
-  { width, height }: Room,
-  processes: readonly Standing[],
-  ids: readonly ProcessId[],
-): ClusterLayout {
+function columnsLayout(room: Room, processes: readonly Standing[], ids: readonly ProcessId[]): ClusterLayout {
+  const { width, height } = room
   const pitch = Math.min(220, (width - 40) / ids.length)
   const r = Math.min(pitch * 0.46, height * 0.115)
   const y = 100 + r * 0.9
@@ -131,19 +127,8 @@ function columnsLayout(
       ? bent(end(from), end(to), 0.1 * Math.sign(end(from).x - end(to).x))
       : straight(end(from), end(to))
   const box = { x: 0, y: 0, width, height }
-  return {
-    spots,
-    route,
-    isRow: false,
-    isSmall: false,
-    ground: groundOf(height),
-    r,
-    servers,
-    client: box,
-    inside: box,
-    pair: null,
-    columns,
-  }
+  const ground = groundOf(height)
+  return { spots, route, isRow: false, isSmall: false, ground, r, client: box, inside: box, pair: null, columns }
 }
 
 /** The same as `--front` in `workbench.css`. */
@@ -194,7 +179,6 @@ function pairLayout({ width, height }: Room, processes: readonly Standing[], isE
     isSmall: true,
     ground,
     r: 0,
-    servers: [machine],
     client: within,
     columns: null,
     inside: isOnWall ? { x: 38, y: 36, width: width - 76, height: 108 * unit } : drawers,
