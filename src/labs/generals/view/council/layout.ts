@@ -9,7 +9,7 @@ import {
   type Spot,
 } from '../../../../ui/index.ts'
 
-import { underpass } from '../along.ts'
+import { underpass } from '../underpass.ts'
 
 /** The commander on a hill, then a column per lieutenant: itself, and a board with the letters that it counts. */
 export interface Grid extends Room {

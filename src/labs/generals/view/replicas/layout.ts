@@ -8,7 +8,7 @@ import {
   type Route,
   type Spot,
 } from '../../../../ui/index.ts'
-import { underpass } from '../along.ts'
+import { underpass } from '../underpass.ts'
 
 /** The replicas stand on a counter between the two clients. Above them hangs a row of votes for each request. */
 export interface Office extends Room {
