@@ -1,14 +1,11 @@
-import type { ComponentProps } from 'react'
-import { type Box, Label, type LabProps, Poster, type Room } from '../../../../ui/index.ts'
+import { type Box, Label, type LabProps, Poster, type PosterProps, type Room } from '../../../../ui/index.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
 import { leastRoom } from '../mine/layout.ts'
 
 export type SheetProps = LabProps<ChainView>
 
 /** A diagram on a card, in front of the mine's landscape. */
-export const Sheet = (props: ComponentProps<typeof Poster>) => (
-  <Poster {...props} className="chain" least={leastRoom} isOutdoors />
-)
+export const Sheet = (props: PosterProps) => <Poster {...props} className="chain" least={leastRoom} isOutdoors />
 
 /** The room inside a chart's axes. */
 export const plotBox = ({ width, height }: Room, top: number): Box => ({

@@ -1,11 +1,11 @@
-import type { ComponentProps, ReactNode } from 'react'
-import { type Box, Label, type LabProps, Poster, type Room, useStudy } from '../../../../ui/index.ts'
+import type { ReactNode } from 'react'
+import { type Box, Label, type LabProps, Poster, type PosterProps, type Room, useStudy } from '../../../../ui/index.ts'
 import type { CallTrace, GeneralsView, Night, Sent } from '../../view-model/view-types.ts'
 
 export type SheetProps = LabProps<GeneralsView>
 
 /** A diagram on a card, in this lab's colours. */
-export const Sheet = (props: ComponentProps<typeof Poster>) => <Poster {...props} className="generals" />
+export const Sheet = (props: PosterProps) => <Poster {...props} className="generals" />
 
 /** One of `count` equal places: columns, or rows on a phone. */
 export function placeOf({ width, height, narrow }: Room, index: number, count: number): Box {

@@ -1,3 +1,4 @@
+import type { Fallen } from '../../../../kit/index.ts'
 import { pathOf, Stroke, Tag } from '../../../../ui/index.ts'
 import type { IslandProps } from './frame.ts'
 import { routeOf, wordsOf } from './messages.ts'
@@ -10,10 +11,9 @@ const SHOWN = 40_000
 /** Names the cross that marks a dropped message, and shows where it was going. */
 export function Losses({ view, world, frame, now }: IslandProps & { now: number }) {
   const ids = view.servers.map(({ id }) => id)
-  const dropped = world.lost.filter(
-    ({ why, from, to, endsAt }) =>
-      why === 'dropped' && ids.includes(from) && ids.includes(to) && now >= endsAt && now < endsAt + SHOWN,
-  )
+  const isShown = ({ why, from, to, endsAt }: Fallen) =>
+    why === 'dropped' && ids.includes(from) && ids.includes(to) && now >= endsAt && now < endsAt + SHOWN
+  const dropped = world.lost.filter(isShown)
   if (dropped.length > MOST) return null
   return dropped.map((flight) => {
     const { id, sentAt, arrivesAt, endsAt } = flight
