@@ -37,13 +37,13 @@ testClaims<PaxosView>(lab, check, [
     holds: (copy) => later(copy).chosen === null,
   },
   {
-    says: /no round can succeed/,
+    says: /no ballot can succeed/,
     play: { sandbox: 'value', steps: ['propose', ms(200), 'crash n1 n3'] },
     holds: (copy, { view }) =>
       chosenIn(afterAllPropose(copy)).every(({ ballot }) => view.ballots.some((old) => old.ballot === ballot)),
   },
   {
-    says: /round cannot finish|can reach a quorum/,
+    says: /ballot cannot finish|can reach a quorum/,
     play: { sandbox: 'value', steps: ['duel', 'pause n2', 'crash n3'] },
     holds: (copy, { view, situation }) =>
       chosenIn(later(copy)).every(
