@@ -1,15 +1,10 @@
 import { createContext, useContext } from 'react'
 import type { JudgedAnswer } from '../../features/definition/cures.ts'
-import type { ProcessId } from '../../kernel/types.ts'
 
 export const AnswersContext = createContext<readonly JudgedAnswer[]>([])
 
 /** The latest answers up to the moment on stage, and all lost ones, in the order in which they were judged. */
 export const useAnswers = (): readonly JudgedAnswer[] => useContext(AnswersContext)
-
-/** A client's answer that was judged last, or null. A loss counts from the moment of the loss. */
-export const useAnswer = (client: ProcessId): JudgedAnswer | null =>
-  useAnswers().findLast((answer) => answer.client === client) ?? null
 
 const SIGNS = { kept: '✓', allowed: '⚠\uFE0E', broken: '✕' }
 const COLORS = { kept: 'var(--ok)', allowed: 'var(--warn)', broken: 'var(--bad)' }
