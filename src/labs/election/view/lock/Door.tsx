@@ -24,7 +24,8 @@ export const Door = memoByValue(function Door({ x, y, width, height, inside }: B
         stroke="var(--scene-wood-shade)"
         strokeWidth={3}
       />
-      <Plate text={text} x={middle.x} y={y + sign / 2} width={width - 12} height={sign - 8} size={18} color={alarm} />
+      <Plate x={middle.x} y={y + sign / 2} width={width - 12} height={sign - 8} />
+      <Label text={text} x={middle.x} y={y + sign / 2} width={width - 20} size={18} weight={640} color={alarm} />
       {inside === 0 && isTall && <path d={FILE} transform={`translate(${middle.x} ${middle.y - 12})`} {...PAPER} />}
       {inside === 0 && <Label text="free" x={middle.x} y={middle.y + (isTall ? 42 : 0)} size={20} color="var(--dim)" />}
     </g>
