@@ -33,7 +33,7 @@ export async function openUndoably(id: string): Promise<void> {
 export async function openScenario(
   given: unknown,
   id = '',
-  { identity, ...change }: { seed?: number; identity?: Identity | undefined } = {},
+  { chooseIdentity, ...change }: { seed?: number; chooseIdentity?: () => Identity } = {},
   page = controller,
 ): Promise<string | null> {
   const said = page.state.notices.bad
@@ -41,7 +41,7 @@ export async function openScenario(
   if (typeof file === 'object' && file !== null && 'sides' in file) return await openTwo(file, id, change, page)
   const read = await readScenario(engineLoaders, file, change)
   if (!read.ok) return refuse(read.error, page)
-  return await showScenario(read.value, id, said, page, identity)
+  return await showScenario(read.value, id, said, page, chooseIdentity)
 }
 
 function refuse(error: string, page: Controller): string {
@@ -76,13 +76,15 @@ export async function showScenario(
   id: string,
   said: string | null,
   page = controller,
-  identity?: Identity,
+  chooseIdentity?: () => Identity,
 ): Promise<string | null> {
   const lab = await page.host.loadLab(engine.id, { version: engine.version })
   if (lab === null) return `no view for ${engine.id}`
   const { title, about, run, runs, source, script, steps, recap, answers, challenge, expectations, until } = scenario
   const words = { title, about, ...answerFieldsOf(scenario) }
   const recorded = run.commands
+  // The run on screen may have changed while the lab was loading.
+  const identity = chooseIdentity?.()
   page.host.address.leaveLink()
   page.notices.hush('bad', said)
   page.enter(lab, {

@@ -12,18 +12,23 @@ const EDITS = ['// one', '// two', '// three']
 const entries = async (browser: Browser) =>
   (await storedRuns(browser)).map(({ marks, shared }) => ({ marks, config: shared.run.setup.config }))
 
-test('a run keeps its one entry while its program is edited', async () => {
+test('all edits share one entry, and the run from before them keeps its own', async () => {
   const { browser, tab, actAt } = await visit(`?lab=${PROGRAM_LAB}`)
   await actAt(1, 1)
   for (const code of EDITS) {
     replaceProgram(code, tab.page)
     await browser.wait(SAVED_MS)
   }
-  expect(await entries(browser)).toMatchObject([{ marks: [1], config: { code: '// three' } }])
+  expect(await entries(browser)).toMatchObject([
+    { marks: [1], config: { code: '// three' } },
+    { marks: [1], config: { code: expect.not.stringMatching(/^\/\/ (one|two|three)$/) } },
+  ])
 })
 
 test('the branches that an edit leaves behind stay stored', async () => {
   const { browser, tab, actAt } = await visit(`?lab=${PROGRAM_LAB}`)
+  replaceProgram('// zero', tab.page)
+  await browser.wait(0)
   await actAt(2, 1)
   await actAt(1, 2)
   replaceProgram('// one', tab.page)

@@ -1,12 +1,22 @@
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import type { TimedCommand } from '../../../kernel/run.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
+import { newId } from '../../../storage/new-id.ts'
 import { controller } from '../../core/controller/page.ts'
+import type { Identity } from '../../core/keep/kept-runs.ts'
 import { isChanged } from '../../core/keep/origin.ts'
 import { withUnanswered } from '../../core/keep/unanswered.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
 
-/* An edited program plays the same run again. The run keeps its identity, unless its entry holds work that would go. */
+/** The runs that an edit began. Only their entries in *Last runs* may be overwritten by the next edit. */
+const edited = new WeakSet<Identity>()
+
+/** The identity of the run after an edit. `losesWork` says that the present run holds something that the next lacks. */
+function identityAfter(present: Identity, losesWork: boolean): Identity {
+  const identity = edited.has(present) && !losesWork ? present : { id: newId() }
+  edited.add(identity)
+  return identity
+}
 
 /** Replays the current run's commands with another program, up to the same instant. Branches are left behind. */
 export function replaceProgram(code: string, page = controller): void {
@@ -21,7 +31,7 @@ export function replaceProgram(code: string, page = controller): void {
     commands: commands.filter(({ scripted }) => scripted !== true).map(atItsInstant),
   }
   client.open(again, script, client.expectations, moment.at, {
-    identity: tree.branches.length === 0 ? client.identity : undefined,
+    identity: identityAfter(client.identity, tree.branches.length > 0),
     tree: { ...tree, branches: [], redoable: false },
   })
   // Without a frame the stage would unmount, and the editor would lose its focus.
@@ -30,10 +40,12 @@ export function replaceProgram(code: string, page = controller): void {
 
 /** Opens a test's run. It keeps the page's heading, so that the editor does not jump. */
 export function showTestRun(file: ScenarioFile, page = controller): Promise<string | null> {
-  const { state } = withUnanswered(page)
-  const { question, scenario } = state
-  const identity = scenario?.title === file.title && !isChanged(state) ? page.client.identity : undefined
-  return openScenario({ ...file, ...(question !== undefined && { question }) }, '', { identity }, page)
+  const { question } = page.state
+  const chooseIdentity = () => {
+    const { state } = withUnanswered(page)
+    return identityAfter(page.client.identity, state.scenario?.title !== file.title || isChanged(state))
+  }
+  return openScenario({ ...file, ...(question !== undefined && { question }) }, '', { chooseIdentity }, page)
 }
 
 /** Another program takes other steps, so a command has no place among those of its instant. */
