@@ -107,7 +107,6 @@ function ValueInput({ field, text, onType }: { field: Changeable; text: string; 
   if (field.kind === 'number') {
     return (
       <span className="row">
-        {' '}
         <input
           className="input tabular"
           inputMode="decimal"
@@ -172,11 +171,13 @@ interface ChoiceProps {
 
 function Choice({ title, says, problem = null, disabled, onBegin, children }: ChoiceProps) {
   const id = useId()
+  const submit = () => {
+    if (!disabled) onBegin()
+  }
   return (
-    <form className="what-if-choice" aria-labelledby={id} onSubmit={onSubmit(() => disabled || onBegin())}>
+    <form className="what-if-choice" aria-labelledby={id} onSubmit={onSubmit(submit)}>
       <h3 id={id}>{title}</h3>
       <span className="row">
-        {' '}
         {children}
         <Tool
           submits

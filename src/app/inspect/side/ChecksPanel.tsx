@@ -36,7 +36,6 @@ export function ChecksPanel() {
     watched.some(({ monitor, upshot }) => monitor === name && upshot?.held === false)
   const list = (shown: readonly Monitor<LabTypes>[]) => (
     <ul className="plain-list">
-      {' '}
       {shown.map((monitor) => (
         <Watched
           key={monitor.name}

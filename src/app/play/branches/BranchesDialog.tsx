@@ -17,14 +17,16 @@ import './branches.css'
 
 /** Lets the user switch to, rename or delete the run's branches. */
 export function BranchesDialog() {
-  const { tree, reached, stories, violations, run } = useStore()
-  const { name, branches } = tree
-  const commands = run?.commands ?? []
+  const { name, branches } = useStore((s) => s.tree)
+  const reached = useStore((s) => s.reached)
+  const stories = useStore((s) => s.stories)
+  const violations = useStore((s) => s.violations)
+  const commands = useStore((s) => s.run?.commands) ?? []
   const forks = branches.map((branch) => forkOf(branch.commands, commands).at)
   const from = Math.min(...forks)
   const words = useWords(commands, branches.at(-1)?.commands)
   return (
-    <Modal title="Branches" className="branches-dialog">
+    <Modal title="Branches">
       <p className="dim">
         When you act in the past, the old future is kept as a branch. You can return to it at any time.
       </p>

@@ -73,7 +73,7 @@ function Solved(challenge: { id: string; title: string }) {
 
 function Moves({ uses }: Pick<Judged, 'uses'>) {
   return (
-    <ul className="challenge-moves" aria-label="Allowed moves">
+    <ul className="challenge-moves plain-list" aria-label="Allowed moves">
       {uses.map(({ tool, used, most }) => (
         <li key={tool} data-over={(most !== null && used > most) || undefined}>
           {TOOL_WORDS[tool].name} <b>{most === null ? used : `${used} of ${most}`}</b>

@@ -27,11 +27,13 @@ export function TransactionsPanel(file: PanelProps) {
   const { verdict: word, brokenBy, why } = levels.find(({ level }) => level === 'serializable') as LevelVerdict
   const worst = findings[brokenBy ?? -1]
   const title = word === 'ok' && unordered.serializable.length > 0 ? 'No anomaly found' : TITLES[word]
-  const reason = [
-    word === 'ok' && 'No dependency that the reads show contradicts a serial order.',
-    why,
-    worst && `No serial order explains what was read: ${worst.common} (${worst.name}).`,
-  ]
+  const reason = (
+    <>
+      {word === 'ok' && 'No dependency that the reads show contradicts a serial order.'}
+      {why}
+      {worst !== undefined && `No serial order explains what was read: ${worst.common} (${worst.name}).`}
+    </>
+  )
   return (
     <section className="client-history" aria-label={`The transactions in ${name}`}>
       <FileTitle name={name}>
