@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { capitalize } from '../../../kit/text.ts'
 import { save } from '../../frame/controls/save.ts'
 
 interface Watcher {
@@ -28,7 +29,7 @@ export function useExport() {
       setSaved((names) => [...names, name])
     } catch (error) {
       const why = (error instanceof Error ? error.message : String(error)).replaceAll(/^url: |\.$/g, '')
-      setSaid(signal.aborted ? 'Cancelled. Nothing was saved.' : `No file was saved: ${why}.`)
+      setSaid(signal.aborted ? 'Cancelled. Nothing was saved.' : `No file was saved. ${capitalize(why)}.`)
     }
     setProgress(null)
   }

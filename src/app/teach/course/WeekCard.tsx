@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react'
 import { flushSync } from 'react-dom'
 import { MAX_TITLE } from '../../../assignments/assignment.ts'
 import { type ItemFile, keyOfItem, MAX_NOTE, type WeekFile } from '../../../assignments/course/course-file.ts'
@@ -163,16 +164,35 @@ interface ArrangeProps {
 }
 
 function Arrange({ name, isFirst, isLast, onMove, onRemove }: ArrangeProps) {
-  const button = (icon: IconName, label: string, title: string, disabled: string | null, onClick: () => void) => (
-    <Tool className="icon-button quiet" {...{ label, title, disabled, onClick }}>
-      <Icon name={icon} />
-    </Tool>
-  )
   return (
     <span className="build-arrange">
-      {button('chevronUp', moveLabel(name, -1), 'Move up', isFirst ? 'It is the first' : null, () => onMove(-1))}
-      {button('chevronDown', moveLabel(name, 1), 'Move down', isLast ? 'It is the last' : null, () => onMove(1))}
-      {button('close', `Remove ${name}`, 'Remove', onRemove ? null : 'A course needs a week', () => onRemove?.())}
+      <ArrangeButton
+        icon="chevronUp"
+        label={moveLabel(name, -1)}
+        title="Move up"
+        disabled={isFirst ? 'It is the first' : null}
+        onClick={() => onMove(-1)}
+      />
+      <ArrangeButton
+        icon="chevronDown"
+        label={moveLabel(name, 1)}
+        title="Move down"
+        disabled={isLast ? 'It is the last' : null}
+        onClick={() => onMove(1)}
+      />
+      <ArrangeButton
+        icon="close"
+        label={`Remove ${name}`}
+        title="Remove"
+        disabled={onRemove ? null : 'A course needs a week'}
+        onClick={() => onRemove?.()}
+      />
     </span>
   )
 }
+
+const ArrangeButton = ({ icon, ...tool }: { icon: IconName } & Omit<ComponentProps<typeof Tool>, 'children'>) => (
+  <Tool className="icon-button quiet" {...tool}>
+    <Icon name={icon} />
+  </Tool>
+)

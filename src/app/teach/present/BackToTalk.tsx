@@ -12,7 +12,9 @@ export function BackToTalk() {
   const back = useAsk((s) => s.backToTalk)
   const button = useRef<HTMLButtonElement>(null)
   useMark(button, 'data-answering', back !== null)
-  useWindowEvent('keydown', (event) => back && event.key === 'Backspace' && !isTakenBy(event) && willOpen(back()))
+  useWindowEvent('keydown', (event) => {
+    if (back !== null && event.key === 'Backspace' && !isTakenBy(event)) willOpen(back())
+  })
   if (back === null) return null
   return (
     <Button
