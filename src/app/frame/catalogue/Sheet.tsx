@@ -2,7 +2,6 @@ import { type ComponentProps, type ReactNode, useEffect } from 'react'
 import type { Task } from '../../../assignments/assignment.ts'
 import { Button } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
-import { Logo } from '../controls/Logo.tsx'
 import { useModal } from '../controls/use-modal.ts'
 import { plainText } from './entries.ts'
 import { pictureOf } from './pictures.ts'
@@ -22,6 +21,8 @@ interface SheetProps extends ComponentProps<'dialog'> {
   tools: ReactNode
   /** The label of the closing button. */
   exit?: string
+  /** Stands before the title, in place of the site's plain name. */
+  logo?: ReactNode
 }
 
 /** The sheet that is open, for scrolling it. */
@@ -29,7 +30,16 @@ export const sheetElement = () => document.querySelector<HTMLElement>('.sheet')
 
 /** A page that fills the window. It takes the focus, so that keys scroll it. */
 export function Sheet(props: SheetProps) {
-  const { title, pageTitle = title, tools, exit = 'Close', className = '', children, ...rest } = props
+  const {
+    title,
+    pageTitle = title,
+    tools,
+    exit = 'Close',
+    logo = 'Netsplit',
+    className = '',
+    children,
+    ...rest
+  } = props
   const dialog = useModal()
   useEffect(() => {
     dialog.current?.focus()
@@ -49,10 +59,7 @@ export function Sheet(props: SheetProps) {
       <PageTitle name={pageTitle} />
       <div className="sheet-header">
         <b>
-          <span>
-            <Logo />
-          </span>{' '}
-          {title}
+          <span>{logo}</span> {title}
         </b>
         {tools}
         <Button title="Close (Esc)" onClick={close}>
