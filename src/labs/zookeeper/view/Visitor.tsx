@@ -1,5 +1,5 @@
-import { who } from '../../../kit/index.ts'
-import { Label, type Mood, Person, Server, StatusBadge, type Wording } from '../../../ui/index.ts'
+import { castOf, who } from '../../../kit/index.ts'
+import { Label, memoByValue, type Mood, Person, Server, StatusBadge, type Wording } from '../../../ui/index.ts'
 import { shorten } from '../narration/words.ts'
 import { counterOf } from '../protocol/data/zxid.ts'
 import type { ClientView } from '../view-model/view-types.ts'
@@ -20,16 +20,32 @@ export function Visitor({ client, mood, size, room }: VisitorProps) {
   // A client that wants nothing does not mind a missing connection.
   const trouble = state === 'connecting' && asks === null ? null : state
   const label = `${who(id)}, ${state ?? `connected to ${server}`}${last === null ? '' : `, ${last.text}`}`
-  const name = trouble === null ? who(id) : [`${who(id)}: ${trouble}`, who(id)]
-  const hue = status === 'down' ? null : undefined
+  return <Figure {...{ id, status, label, trouble, size, room }} mood={trouble === null ? mood : 'worried'} />
+}
+
+type FigureProps = Pick<ClientView, 'id' | 'status'> & {
+  label: string
+  trouble: string | null
+  mood: Mood
+  size: number
+  room: number
+}
+
+const Figure = memoByValue(function Figure({ id, status, label, trouble, mood, size, room }: FigureProps) {
   return (
     <Server {...{ id, label }}>
-      <Person who={id} y={size / 2} {...{ size, hue }} mood={trouble === null ? mood : 'worried'} />
+      <Person who={id} y={size / 2} {...{ size, mood }} hue={status === 'down' ? null : castOf(id).hue} />
       <StatusBadge x={size * 0.2} y={size * -0.42} r={10} />
-      <Label text={name} y={size / 2 + 13} size={room > 110 ? 20 : 16} width={room} weight={700} />
+      <Label
+        text={trouble === null ? who(id) : [`${who(id)}: ${trouble}`, who(id)]}
+        y={size / 2 + 13}
+        size={room > 110 ? 20 : 16}
+        width={room}
+        weight={700}
+      />
     </Server>
   )
-}
+})
 
 /** A title of more than `letters` gives its path and value to the second line. */
 export const wordingOf = (letters = 17): Wording<ClientView> => ({

@@ -129,12 +129,34 @@ export function Robot(props: { server: ServerView; size: number; color: string; 
   const { id, role, phase } = server
   const leads = role === 'leader' && phase === 'broadcast'
   const face: Face = role === 'looking' ? 'calling' : server.patience ? 'worried' : leads ? 'happy' : 'calm'
-  // In a tight row the timer covers its face.
-  const clock = isTight ? { x: size * 0.2, y: size * -0.24 } : { x: size * 0.46, y: size * -0.44 }
   return (
-    <Server id={id} label={serverLabel(server)} data={{ 'data-role': role }}>
-      <Machine {...{ size, color, face }} text={id} crowned={role === 'leader'} filled={leads} />
-      <Countdown timer={server.patience ?? undefined} {...clock} />
-    </Server>
+    <Figure
+      {...{ id, role, size, color, face, leads, isTight }}
+      patience={server.patience}
+      label={serverLabel(server)}
+    />
   )
 }
+
+type FigureProps = Pick<ServerView, 'id' | 'role' | 'patience'> & {
+  size: number
+  color: string
+  face: Face
+  leads: boolean
+  /** The timer covers its face, because a neighbour stands too close. */
+  isTight: boolean
+  label: string
+}
+
+const Figure = memoByValue(function Figure({ id, role, label, leads, patience, isTight, ...look }: FigureProps) {
+  return (
+    <Server {...{ id, label }} data={{ 'data-role': role }}>
+      <Machine {...look} text={id} crowned={role === 'leader'} filled={leads} />
+      <Countdown
+        timer={patience ?? undefined}
+        x={look.size * (isTight ? 0.2 : 0.46)}
+        y={look.size * (isTight ? -0.24 : -0.44)}
+      />
+    </Server>
+  )
+})

@@ -62,15 +62,30 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
   const extent = lines.length === 0 ? 'empty' : [`${lines.length > 1 ? 'lines' : 'line'} ${range}`, range]
   const most = Math.max(5, lambda.batchTruth, Math.max(followed.count, followed.truth) - lambda.batch)
   const bar = { x: x + 10, y: middle - size * 0.4, width: width - 2 * size - 20, height: size * 0.8 }
-  const left = { x: x + 10, width: width * 0.54, size: width > 200 ? 18 : 14 }
-  const number = { x: x + width - 12, y: middle, width: 2 * size, size, color }
   return (
     <>
       <HeadedCard {...{ box, head }} rx={10} color={keepCapitals ? 'var(--fault)' : color} />
-      <Label {...title} {...left} text={heading} anchor="start" weight={700} />
+      <Label
+        {...title}
+        x={x + 10}
+        width={width * 0.54}
+        size={width > 200 ? 18 : 14}
+        text={heading}
+        anchor="start"
+        weight={700}
+      />
       <Label {...title} text={extent} x={x + width - 8} anchor="end" width={width * 0.46 - 20} />
       <Tokens tally={{ count, truth: count - surplusIn(lines) }} box={bar} {...{ color, most }} isFinal />
-      <Label text={`${count}`} {...number} anchor="end" weight={700} />
+      <Label
+        text={`${count}`}
+        x={x + width - 12}
+        y={middle}
+        width={2 * size}
+        size={size}
+        color={color}
+        anchor="end"
+        weight={700}
+      />
       <Label text={note} x={x + 10} y={y + height - head / 2} anchor="start" width={width - 16} color="var(--dim)" />
     </>
   )

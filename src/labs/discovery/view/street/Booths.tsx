@@ -3,6 +3,7 @@ import {
   Bubble,
   Label,
   Machine,
+  memoByValue,
   Person,
   Plate,
   Server,
@@ -116,7 +117,7 @@ interface FigureProps extends Pick<ListView, 'id' | 'status'> {
   below: number
 }
 
-function Figure({ id, status, label, booth, isCaller, isWorried, below }: FigureProps) {
+const Figure = memoByValue(function Figure({ id, status, label, booth, isCaller, isWorried, below }: FigureProps) {
   const { size, sheet, width } = booth
   const name = isCaller ? [`${castName(id)}, caller`, castName(id)] : ['Load balancer', 'Balancer']
   const middle = isCaller ? booth.x : (Math.min(booth.x - size / 4, sheet.x) + sheet.x + sheet.width) / 2
@@ -136,7 +137,7 @@ function Figure({ id, status, label, booth, isCaller, isWorried, below }: Figure
       <Label text={name} x={middle} y={booth.y + below} width={room} {...NAME} />
     </>
   )
-}
+})
 
 /** The registry or its DNS: its servers on top of its catalogue. */
 export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged: boolean; isFrozen: boolean }) {
@@ -193,11 +194,13 @@ function OnCloud({ view: { servers }, street: { spots, server: size, narrow } }:
   )
 }
 
-function Keeper({ id, leads, size, isMerged }: { id: string; leads: boolean; size: number; isMerged: boolean }) {
+type KeeperProps = { id: string; leads: boolean; size: number; isMerged: boolean }
+
+const Keeper = memoByValue(function Keeper({ id, leads, size, isMerged }: KeeperProps) {
   return (
     <Server id={id} label={`${id}, registry ${leads ? 'leader' : 'server'}`}>
       <Machine size={size} color={HELPER} text={isMerged || size < 30 ? '' : id} crowned={leads && !isMerged} />
       {isMerged && <path className="sd-badge" transform={`scale(${size / 100})`} d="M-11 14h22m-22 7h22m-22 7h14" />}
     </Server>
   )
-}
+})

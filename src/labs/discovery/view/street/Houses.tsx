@@ -1,3 +1,4 @@
+import { memo } from 'react'
 import { obstacle } from '../../../../kit/index.ts'
 import {
   clamp,
@@ -108,7 +109,12 @@ const Shop = memoByValue(function Shop({ house, address, isOpen }: { house: Hous
 
 type TenantProps = { house: House; address: string; instance: InstanceView | null; isAlone: boolean }
 
-function Tenant({ house, address, instance, isAlone }: TenantProps) {
+const looksOf = ({ address, isAlone, instance: one }: TenantProps): string =>
+  `${address} ${isAlone} ${one?.running} ${one?.status} ${one?.trouble} ${one?.served === 0}`
+
+const looksAlike = (a: TenantProps, b: TenantProps) => a.house === b.house && looksOf(a) === looksOf(b)
+
+const Tenant = memo(function Tenant({ house, address, instance, isAlone }: TenantProps) {
   const id = processAt(address)
   const looks = { size: house.robot, color: colorOf(address), ...(house.robot >= 70 && { fontSize: 20 }) }
   if (instance === null)
@@ -131,7 +137,7 @@ function Tenant({ house, address, instance, isAlone }: TenantProps) {
       <Machine {...looks} text={house.robot < 30 ? '' : id} face={face} status={running ? status : 'down'} />
     </Server>
   )
-}
+}, looksAlike)
 
 /** A dead instance can be started again here. */
 function Vacant({ house, mover, onPress }: { house: House; mover: string | undefined; onPress(id: string): void }) {

@@ -27,8 +27,7 @@ export function Session({ seat, session, ...props }: SessionProps) {
   const { id, tall, inward, copy, door } = seat
   const { narrow, isWard, size } = layout
   const said = useSpeechOf(database, session)
-  const isRefusal = said.color !== undefined && said.verdict !== 'wrong'
-  const addition = useShows('sum', false) && !session.isDeadlocked && !isRefusal ? additionOf(database, id) : null
+  const addition = useShows('sum', false) && !session.isDeadlocked && !said.isRefusal ? additionOf(database, id) : null
   const node = database.ring.nodes.findLast((one) => one.session === id)
   if (node === undefined) return null
   const speech = addition === null ? said : { ...said, title: [addition], text: said.color ? said.title : [] }

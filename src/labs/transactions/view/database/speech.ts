@@ -1,10 +1,12 @@
-import { type Mood, type Speech, useSpeeches } from '../../../../ui/index.ts'
+import { type Mood, type Speech, useAnswers, useSpeeches, usualSpeech } from '../../../../ui/index.ts'
 import type { DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
 import { fit } from '../marks.tsx'
 
 export const nameIn = ({ doctors }: DatabaseView, id: string): string => doctors?.[Number(id[1]) - 1] ?? id
 
 const isCommit = ({ verb, isRolledBack }: LineView): boolean => verb === 'commit' && !isRolledBack
+
+export type SessionSpeech = Speech & { isRefusal?: boolean }
 
 const SILENT: Speech = { mood: 'calm', title: [], text: [] }
 const OPENINGS = new Set<LineView['verb']>(['begin', 'setTransaction', 'setSession', 'setAutocommit'])
@@ -18,16 +20,17 @@ const answeredIn = ({ lines }: DatabaseView, id: string): LineView[] =>
 /** Whether a doctor has signed off and committed. */
 export function hasLeft(database: DatabaseView, id: string): boolean {
   const { rows, sessions } = database
-  const [before, last] = [-2, -1].map((i) => answeredIn(database, id).at(i))
+  const own = answeredIn(database, id)
+  const last = own.at(-1)
   const duty = rows.find((row) => row.id === nameIn(database, id))?.versions.findLast((one) => one.committed)
   const isIdle = sessions.some(
     (one) => one.id === id && one.status === 'up' && !one.isLost && one.waitsFor.length === 0,
   )
-  return isIdle && duty?.value === 'false' && last?.state === 'done' && isCommit(last) && !before?.isSkipped
+  return isIdle && duty?.value === 'false' && last?.state === 'done' && isCommit(last) && !own.at(-2)?.isSkipped
 }
 
 /** What a session says about its open statement, or about the answer to its last one. */
-export function useSpeechOf(database: DatabaseView, session: SessionView): Speech {
+export function useSpeechOf(database: DatabaseView, session: SessionView): SessionSpeech {
   const { id, status, isLost } = session
   const own = answeredIn(database, id)
   const lastWords = () => doctorSpeech(database, id, own) ?? plainSpeech(own.at(-1))
@@ -36,18 +39,22 @@ export function useSpeechOf(database: DatabaseView, session: SessionView): Speec
       const holders = waitsFor.map((other) => nameIn(database, other.slice(0, 2)))
       return holders.length > 0 ? says('worried', 'I have to wait.', `${holders.join(' and ')} holds the lock.`) : null
     },
-    answer: ({ verdict }) => (verdict === 'wrong' ? {} : { color: undefined, subject: null, ...lastWords() }),
+    answer: () => ({ color: undefined, subject: null, ...lastWords() }),
   })
+  // A wrong answer stays, even while the session waits or is down.
+  const answer = useAnswers().findLast(({ client }) => client === id)
+  if (answer?.verdict === 'wrong') return usualSpeech(answer)
   if (status !== 'up') return { ...SILENT, mood: 'worried' }
   if (isLost) return says('worried', 'Rolled back!', 'I must start again.')
   // A doctor speaks before the first statement too.
   return speechOf(session) ?? (own.length === 0 ? lastWords() : SILENT)
 }
 
-function plainSpeech(line: LineView | undefined): Speech {
+function plainSpeech(line: LineView | undefined): SessionSpeech {
   if (line === undefined) return SILENT
   const { verb, state, transaction, answer, reason = '', changed } = line
-  if (state === 'failed') return { ...says('worried', 'Refused!', fit(reason, 64)), color: 'var(--warn)' }
+  if (state === 'failed')
+    return { ...says('worried', 'Refused!', fit(reason, 64)), color: 'var(--warn)', isRefusal: true }
   if (state === 'unknown') return says('worried', 'No answer.', 'Did it commit?')
   if (isCommit(line)) return says('happy', 'Committed.')
   if (verb === 'commit' || verb === 'rollback') return says('calm', 'Rolled back.')

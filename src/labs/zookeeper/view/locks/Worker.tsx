@@ -1,5 +1,16 @@
 import { listOf, who } from '../../../../kit/index.ts'
-import { Bubble, Label, Person, Plate, Server, StatusBadge, Stroke, useShows } from '../../../../ui/index.ts'
+import {
+  Bubble,
+  Label,
+  memoByValue,
+  type Mood,
+  Person,
+  Plate,
+  Server,
+  StatusBadge,
+  Stroke,
+  useShows,
+} from '../../../../ui/index.ts'
 import type { ClientView, Queue } from '../../view-model/view-types.ts'
 import { colorOf } from '../colors.ts'
 import { clientLabel, clientText, connectionText } from '../describe.ts'
@@ -28,33 +39,51 @@ export function Worker(props: WorkerProps) {
   const hasList = isRoomy && activity === 'watching' && status === 'up'
   const isMute = !useShows('belief') && status === 'paused'
   const words = isMute ? ['paused'] : wordsOf(props, hasList)
+  const token = hasKey && activity === 'holding' ? number : null
+  const label = `${who(id)}, ${clientLabel(client, kind)}`
+  return (
+    <>
+      <Figure {...{ id, status, activity, mood, token, isWrong, isRoomy, step, size, words, label }} />
+      {hasList && <Services {...props} />}
+    </>
+  )
+}
+
+type FigureProps = Pick<ClientView, 'id' | 'status' | 'activity'> &
+  Pick<LocksLayout, 'isRoomy' | 'step'> & {
+    mood: Mood
+    token: number | null
+    isWrong: boolean
+    size: number
+    words: string[]
+    label: string
+  }
+
+const Figure = memoByValue(function Figure(props: FigureProps) {
+  const { id, status, activity, mood, token, isWrong, isRoomy, step, size, words, label } = props
   const color = colorOf(id)
   const beside = size * 0.3 + 12
   const text = isRoomy ? ({ x: beside, anchor: 'start', width: step - beside - 100 } as const) : { width: step - 8 }
   const top = isRoomy ? -size * 0.3 : size / 2 + 13
   const below = { y: top + (isRoomy ? 25 : 19), size: isRoomy ? 18 : 14, least: step > 320 ? 17 : 13, lines: 2 }
   const ink = { weight: activity === 'holding' ? 640 : 400, color: isWrong ? 'var(--warn)' : undefined }
-  const token = hasKey && activity === 'holding' ? number : null
   const key = isRoomy ? { x: beside + 14, y: size * 0.3 + 4, r: 15 } : { x: size * 0.3 + 4, y: size * 0.1 + 4, r: 12 }
   return (
-    <>
-      <Server id={id} label={`${who(id)}, ${clientLabel(client, kind)}`} data={{ 'data-activity': activity }}>
-        <g opacity={status === 'down' ? 0.45 : 1}>
-          <Person who={id} y={size / 2} {...{ size, mood }} hue={status === 'down' ? null : undefined} />
-        </g>
-        {status === 'paused' && <Ice size={size} />}
-        <StatusBadge x={size * 0.26} y={size * -0.48} r={isRoomy ? 13 : 10} />
-        <Label {...text} text={who(id)} y={top} size={isRoomy ? 22 : 18} weight={700} color={color} />
-        <Label {...text} text={words} from="first" {...below} {...ink} />
-        {token !== null && <Key number={token} color={color} {...key} />}
-        {token !== null && isRoomy && (
-          <Label text="token" x={key.x + 44} y={key.y} anchor="start" color={color} weight={600} />
-        )}
-      </Server>
-      {hasList && <Services {...props} />}
-    </>
+    <Server id={id} label={label} data={{ 'data-activity': activity }}>
+      <g opacity={status === 'down' ? 0.45 : 1}>
+        <Person who={id} y={size / 2} {...{ size, mood }} hue={status === 'down' ? null : undefined} />
+      </g>
+      {status === 'paused' && <Ice size={size} />}
+      <StatusBadge x={size * 0.26} y={size * -0.48} r={isRoomy ? 13 : 10} />
+      <Label {...text} text={who(id)} y={top} size={isRoomy ? 22 : 18} weight={700} color={color} />
+      <Label {...text} text={words} from="first" {...below} {...ink} />
+      {token !== null && <Key number={token} color={color} {...key} />}
+      {token !== null && isRoomy && (
+        <Label text="token" x={key.x + 44} y={key.y} anchor="start" color={color} weight={600} />
+      )}
+    </Server>
   )
-}
+})
 
 function wordsOf({ client, kind, layout, isLate }: WorkerProps, hasList: boolean): string[] {
   const { status, session, activity, rings } = client
