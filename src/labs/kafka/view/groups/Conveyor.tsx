@@ -25,7 +25,7 @@ export const Conveyor = memoByValue(function Conveyor({ belt, hue }: { belt: Bel
   )
 })
 
-const INSIDE = { size: 16, weight: 680, color: 'light-dark(#10282b, #fffaf0)' }
+const INSIDE = { size: 16, weight: 680, color: 'var(--kafka-belt-ink)' }
 
 /** The part of the tower that a belt comes out of, with its name and the number of records that have no room outside. */
 export const Hatch = memoByValue(function Hatch(props: { id: string; belt: Belt; width: number; inside: number }) {

@@ -10,7 +10,7 @@ export const Hall = memo(function Hall({ layout }: { layout: GroupLayout }) {
   const font = Math.max(14, 17 * unit)
   const slant = 8 * unit
   const outline = `M${rug.x + slant} ${rug.y + 4}h${rug.width - 2 * slant}l${slant} ${rug.height - 8}H${rug.x}z`
-  const name = { y: rug.y + rug.height - font * 0.75, size: font, weight: 680, color: 'light-dark(#6d4a22, #e0c9a4)' }
+  const name = { y: rug.y + rug.height - font * 0.75, size: font, weight: 680, color: 'var(--kafka-rug-ink)' }
   return (
     <>
       <Warehouse {...layout} />

@@ -14,7 +14,7 @@ export function Lane({ route, ...look }: LaneProps) {
 }
 
 const Arrow = memoByValue(function Arrow(props: Omit<LaneProps, 'route'> & { d: string; tip: Point; before: Point }) {
-  const { d, tip, before, isDue, color = 'light-dark(#4c6285, #9fb3d4)', label } = props
+  const { d, tip, before, isDue, color = 'var(--kafka-lane)', label } = props
   const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
     <g style={{ color }} pointerEvents="none" aria-hidden="true">

@@ -1,6 +1,6 @@
 import { type Box, memoByValue } from '../../../../ui/index.ts'
 
-export const STEEL = 'light-dark(#5b6c86, #9aa9c0)'
+export const STEEL = 'var(--kafka-steel)'
 const PADLOCK = 'M-11-8h22q6 0 6 6v16q0 6-6 6h-22q-6 0-6-6v-16q0-6 6-6zm9 15v7h4v-7a4 4 0 1 0-4 0z'
 
 /** Bars and a padlock around the records of open transactions. If it reads them anyway, there is only a frame. */

@@ -125,7 +125,7 @@ const Window = ({ place: { keeper, sign } }: { place: RackPlace }) => (
     <rect x={-80} width={160} height={190} fill="var(--scene-sky)" />
     <Cloud x={-12} y={70} size={0.8} />
     <path d="M-80 190v-30q40-30 85-10t75-6v46z" fill="var(--scene-leaf)" opacity={0.55} />
-    <Stroke d="M-80 0h160v190h-160zM0 0v190M-80 95h160M-88 193h176" color="light-dark(#fff, #384757)" width={7} />
+    <Stroke d="M-80 0h160v190h-160zM0 0v190M-80 95h160M-88 193h176" color="var(--kafka-window-frame)" width={7} />
   </g>
 )
 
