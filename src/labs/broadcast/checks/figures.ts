@@ -14,7 +14,9 @@ function begin(servers: number, config: Partial<BroadcastConfig>) {
   const parts = new Map<ProcessId, { recording: Recording; at: number }>()
   const setup = { servers, config, latency: constant(DELAY) }
   const simulation = simulate(lab, setup, {
-    noted: ({ note, process, at }) => 'recording' in note && parts.set(process, { recording: note.recording, at }),
+    noted({ note, process, at }) {
+      if ('recording' in note) parts.set(process, { recording: note.recording, at })
+    },
   })
   /** Acts, and lets `wait` pass. */
   const act = (id: ProcessId, action: Request, wait = 0): void => {

@@ -1,7 +1,7 @@
 import { idsOf, type ProcessId, type Subject, subjects } from '../../../kit/index.ts'
 import type { ChatView, Owed } from '../view-model/view-types.ts'
 
-/** The states of affairs that *Why?* can draw in this lab. `why/draw.ts` has a drawing for each. */
+/** The states of affairs that *Why?* can draw in this lab. `explain.ts` has a drawing for each. */
 export type Question =
   /** A server has delivered a message too early, twice, or in another order than a second server. */
   | 'anomaly'

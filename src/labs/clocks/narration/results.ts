@@ -119,7 +119,8 @@ function bound({ view: { friends, dial }, ownHeadline }: Run): RunResult {
   if (wrong === undefined) return result.fine('kept', 'no clock is outside its error bound')
   const says = `${who(wrong.id)}’s clock is ${errorText(wrong.ahead, dial)}, although its error bound is ${spanText(wrong.bound ?? 0, dial)}`
   // The next reply may still correct it.
-  return (isUnderWay(ownHeadline) ? result.setback : result.allowed)('exceeded', says, {
+  const toResult = isUnderWay(ownHeadline) ? result.setback : result.allowed
+  return toResult('exceeded', says, {
     weight: 41,
     generally: 'a clock is outside its error bound',
     otherwise: 'no clock has an error bound',

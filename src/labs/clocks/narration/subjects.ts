@@ -1,6 +1,6 @@
 import { type ProcessId, type Subject, subjects } from '../../../kit/index.ts'
 
-/** The states of affairs that *Why?* can draw in this lab. `why/draw.ts` has a drawing for each. */
+/** The states of affairs that *Why?* can draw in this lab. `explain.ts` has a drawing for each. */
 export type Question =
   /** Last write wins has dropped a plan. */
   | 'dropped'

@@ -53,7 +53,8 @@ function lists({ view, context, situation }: Run): RunResult {
   const isPassing = wrong?.works === true && situation.state !== 'stuck'
   if (wrong !== undefined) {
     const says = factOf(view, context, wrong) + (isPassing && wrong.holder.list.length > 0 ? ' yet' : '')
-    return (isPassing ? result.setback : result.allowed)(wrong.works ? 'missing' : 'failing', says, {
+    const toResult = isPassing ? result.setback : result.allowed
+    return toResult(wrong.works ? 'missing' : 'failing', says, {
       which: `${all.filter(({ works }) => works === wrong.works).length}`,
       generally: wrong.works ? 'a running instance is not called' : 'an address that fails stays in use',
       subject: isDead ? subjects.process(wrong.holder.id) : null,

@@ -125,7 +125,8 @@ function lostUpdates({ view: { file, blame } }: Run): RunResult | false {
   if (lost <= 0) return false
   const result = resultsOf({ id: 'lost updates', topic: 'the shared file', weight: 80 })
   const says = `${plural(lost, 'update')} to the shared file ${lost === 1 ? 'was' : 'were'} overwritten`
-  return (blame === 'mistake' ? result.broken : result.allowed)('lost', says, {
+  const toResult = blame === 'mistake' ? result.broken : result.allowed
+  return toResult('lost', says, {
     isPast: true,
     generally: 'an update to the shared file is overwritten',
     otherwise: 'the shared file keeps every update',

@@ -83,7 +83,8 @@ function verdicts(wall: WallView, { view, context, ownHeadline, world }: Run): R
       : `${they(alike, 'says', 'say')} that ${id} is ${verdict}`
   const says = `${claim}, although ${id} ${status === 'up' ? 'is running' : status === 'down' ? 'has crashed' : 'is only paused'}`
   // A timeout or the next heartbeat may still put it right.
-  return (isUnderWay(ownHeadline) ? result.setback : result.allowed)('wrong', says, {
+  const toResult = isUnderWay(ownHeadline) ? result.setback : result.allowed
+  return toResult('wrong', says, {
     which: wrong.map((one) => `${one.monitor} ${one.id} ${one.verdict}`).join(),
     generally: 'a monitor is wrong about a server',
     subject: verdict === 'down' && !world.config.exchange ? subjects.headline('alert', { about: [monitor, id] }) : null,

@@ -105,7 +105,11 @@ function shareOfFailedProbes(seed: number, servers: number, loss: number): numbe
   let failed = 0
   const config = { ...PLAIN, streamProbe: false, suspicionMult: 100, pushPullInterval: 0 }
   const setup = { seed, servers, config, network: { loss } }
-  const simulation = begin(setup, { noted: ({ note }) => note.type === 'probeFailed' && failed++ })
+  const simulation = begin(setup, {
+    noted({ note }) {
+      if (note.type === 'probeFailed') failed++
+    },
+  })
   simulation.advanceTo((PROBING + 1) * SECOND)
   // Exclude each server's last probe, because a failing one would still be in progress.
   let ended = 0
@@ -123,7 +127,11 @@ function noSuspicion(): FigureCheck {
     prepare: () => (seed) => {
       let suspicions = 0
       const setup = { seed, servers, latency: uniform(0, ms(120)) }
-      begin(setup, { noted: ({ note }) => note.type === 'suspects' && suspicions++ }).advanceTo(60 * SECOND)
+      begin(setup, {
+        noted({ note }) {
+          if (note.type === 'suspects') suspicions++
+        },
+      }).advanceTo(60 * SECOND)
       return [suspicions]
     },
     source: 'SWIM §3.1: only a lost or late answer accuses',

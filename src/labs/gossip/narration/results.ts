@@ -178,7 +178,8 @@ function accusation(run: Played<Gossip>): RunResult {
   const [one, many] = still === length ? ['is', 'are'] : ['was', 'were']
   const rest = still > 0 && still < length ? `, and ${still} still ${still > 1 ? 'are' : 'is'}` : ''
   const says = `${length} ${live}${length > 1 ? `servers ${many}` : `server ${one}`} ${words}${length > 2 ? ' by at least one other' : ''}${rest}`
-  return (step === 'declared' ? result.allowed : result.setback)(step, says, {
+  const toResult = step === 'declared' ? result.allowed : result.setback
+  return toResult(step, says, {
     weight: step === 'declared' ? 50 : 40,
     isPast: still === 0,
     generally: `at least one live server is ${words}`,

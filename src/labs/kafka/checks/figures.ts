@@ -47,9 +47,11 @@ function timesOf(setup: SetupChange<Kafka>, acks: Acks): Times {
   const simulation = simulate(lab, setup, {
     completed: ({ at }) => (times.told = at - sentAt),
     delivered({ message, at }) {
+      if (at < sentAt) return
       if (message.type === 'Fetch' && message.offset === 1 && Number.isNaN(times.majority)) times.majority = at - sentAt
     },
     noted({ note, at }) {
+      if (at < sentAt) return
       if (note.type === 'appended' && Number.isNaN(times.appended)) times.appended = at - sentAt
       if (note.type === 'committed' || note.type === 'read') times[note.type] = at - sentAt
     },
@@ -114,7 +116,11 @@ function noticedCrash(): FigureCheck {
       const crashAt = seconds(10) + random.int(seconds(10))
       let fencedAt = NaN
       const setup = quiet(seed, config, constant(ms(1)))
-      const simulation = simulate(lab, setup, { noted: ({ note, at }) => note.type === 'fenced' && (fencedAt = at) })
+      const simulation = simulate(lab, setup, {
+        noted({ note, at }) {
+          if (note.type === 'fenced') fencedAt = at
+        },
+      })
       simulation.advanceTo(crashAt)
       simulation.apply({ type: 'crash', process: 'b2' })
       simulation.advanceTo(crashAt + seconds(10))

@@ -72,7 +72,9 @@ function loneProposer(servers: number, delay: number): FigureCheck {
       let knownAt = 0
       let votes = 0
       const simulation = begin(setup, {
-        sent: ({ message }) => message.type !== 'Chosen' && sent++,
+        sent({ message }) {
+          if (message.type !== 'Chosen') sent++
+        },
         noted({ note, at }) {
           if (note.type === 'voted' && ++votes === Math.floor(servers / 2) + 1) chosenAt = at
           if (note.type === 'learned' && note.votes !== null) knownAt = at
@@ -202,7 +204,11 @@ function endlessDuel(): FigureCheck {
     prepare: () => (seed) => {
       const setup = { seed, servers: 3, config: { ownValues: 0, retry: 'at once' }, latency: constant(ms(10)) } as const
       let ballots = 0
-      const simulation = begin(setup, { noted: ({ note }) => note.type === 'began' && ballots++ })
+      const simulation = begin(setup, {
+        noted({ note }) {
+          if (note.type === 'began') ballots++
+        },
+      })
       simulation.apply({ type: 'act', process: 'n1', action: { type: 'begin' } })
       simulation.advanceTo(ms(5))
       simulation.apply({ type: 'act', process: 'n2', action: { type: 'begin' } })

@@ -31,7 +31,9 @@ export function downtime(seed: number, benchmark: Benchmark): number {
   const heard = new Set<ProcessId>()
   const change = { seed, processes: serversOnly(SERVERS), config, latency }
   const world = simulate(engine, change, {
-    delivered: ({ message, process }) => message.type === 'AppendEntries' && message.term > 1 && heard.add(process),
+    delivered({ message, process }) {
+      if (message.type === 'AppendEntries' && message.term > 1) heard.add(process)
+    },
   })
   const { setup } = world.run
   const wait = (time: Micros) => world.advanceTo(world.now + time)

@@ -238,7 +238,8 @@ function views(now: Now): Headline {
   if (layers.error !== 0) {
     const waitsUntil = job?.done === false ? undefined : timerOf(now.world, MASTER, 'submit')?.dueAt
     const text = `${miscount(now)}. It stays wrong until a batch run repairs it.`
-    return headlines[waitsUntil === undefined ? 'busy' : 'waiting'](text, why, { tone: 'allowed', waitsUntil })
+    const toHeadline = waitsUntil === undefined ? headlines.busy : headlines.waiting
+    return toHeadline(text, why, { tone: 'allowed', waitsUntil })
   }
   const repaired = repairOf(now)?.details.repaired
   if (repaired) return headlines.good(`A batch run has repaired the count of ${quote(repaired)}.`, why)

@@ -32,7 +32,8 @@ function tell(view: ElectionView, context: SuggestionContext): Headline {
     const isBroken = view.blame === 'mistake'
     const text = `${few(holders)} lead at the same time${cut ? `: ${cut}` : isBroken ? '' : ', and only a new election ends that'}.`
     const ways = cut ? wayOut(view, context).filter(Boolean) : []
-    return (isBroken ? headlines.broken : headlines.warning)(text, why, { suggestions: [...ways, ...suggestions] })
+    const toHeadline = isBroken ? headlines.broken : headlines.warning
+    return toHeadline(text, why, { suggestions: [...ways, ...suggestions] })
   }
   const halted = unread(view, world) ?? (round.isStuck ? stuck(view, context) : null)
   if (halted !== null) return halted

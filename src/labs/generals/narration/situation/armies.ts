@@ -61,7 +61,8 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
   if (second)
     return headlines.good('Both armies attack at dawn, and win. Neither was sure of the other.', why, { suggestions })
   const text = `${cause ? `${cause}, so at` : 'At'} dawn ${first ? `${who(first.id)} attacks alone` : 'nobody attacks'}.`
-  return headlines[first ? 'broken' : 'calm'](text, absent ? null : subjects.headline('dawn'), { why, suggestions })
+  const toHeadline = first ? headlines.broken : headlines.calm
+  return toHeadline(text, absent ? null : subjects.headline('dawn'), { why, suggestions })
 }
 
 /** A payment: A1 is a shop, and A2 a bank. */

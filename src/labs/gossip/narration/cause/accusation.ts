@@ -22,7 +22,8 @@ export function probeThatBegan(trace: Trace<Gossip>, turn: Turn | undefined): Fa
   if (trip === null && standing === 'suspect')
     return trace.lastNote('probeFailed', { process: turn.process, before: turn })
   const earlier = turnsAbout(trace, node, trip?.sent ?? turn).findLast(
-    (one) => one !== turn && one.process === (trip?.from ?? turn.process) && /suspect|dead/.test(one.note.standing),
+    (one) =>
+      one.seq !== turn.seq && one.process === (trip?.from ?? turn.process) && /suspect|dead/.test(one.note.standing),
   )
   return probeThatBegan(trace, earlier)
 }

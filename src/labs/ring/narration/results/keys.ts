@@ -92,7 +92,8 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
   }
   const hasOneCopy = oneSided.every(({ owners }) => owners.length === 1)
   const says = `${someKeys(oneSided, view)} can be read and written on only one side of the cut`
-  return (hasOneCopy ? result.stuck : result.setback)(stateOf('kept'), says, {
+  const toResult = hasOneCopy ? result.stuck : result.setback
+  return toResult(stateOf('kept'), says, {
     which: 'one side',
     weight: 44,
     generally: 'some keys are unavailable on one side of the cut',

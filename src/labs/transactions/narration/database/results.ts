@@ -29,7 +29,8 @@ function anomaly({ graph, level }: DatabaseView): RunResult {
   const generally = `there is ${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`
   const says = `${generally} (${meaningOf(name)})`
   const subject = subjects.headline('anomaly')
-  return (isBroken ? result.broken : result.allowed)(name, says, { kind: 'wrong', weight: 106, generally, subject })
+  const toResult = isBroken ? result.broken : result.allowed
+  return toResult(name, says, { kind: 'wrong', weight: 106, generally, subject })
 }
 
 function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext): RunResult {

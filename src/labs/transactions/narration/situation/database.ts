@@ -211,7 +211,8 @@ function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, co
   const system = database.method === 'versions' ? 'PostgreSQL' : 'SQL Server'
   const cure = excludedFrom === null ? '' : ` In ${system}, the weakest level that prevents it is ${excludedFrom}.`
   const text = `${capitalize(name)}: ${(isAsPlanned ? example.outcome : undefined) ?? meaningOf(name)}.`
-  return (isBroken ? headlines.broken : headlines.warning)(text, subjects.headline('anomaly'), {
+  const toHeadline = isBroken ? headlines.broken : headlines.warning
+  return toHeadline(text, subjects.headline('anomaly'), {
     why: `Running the transactions one after the other never gives this result.${cure}`,
     tells: context.answers.findLast(({ verdict, at }) => verdict === 'wrong' && at <= context.at),
   })

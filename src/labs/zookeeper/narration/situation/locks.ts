@@ -115,7 +115,9 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
     })
   const late = context.events.findLast(({ fact, at }) => fact === FACT.stored && at >= context.actedAt)
   if (late !== undefined)
-    return headlines[late.tone === 'bad' ? 'broken' : 'good'](`${late.text}.`, subjects.event(late), { why: FENCING })
+    return (late.tone === 'bad' ? headlines.broken : headlines.good)(`${late.text}.`, subjects.event(late), {
+      why: FENCING,
+    })
   const waiters = clients.filter(
     ({ activity, status, session }) => activity === 'waiting' && status === 'up' && session !== 'expired',
   )
