@@ -1,10 +1,11 @@
 import type { KeyboardEvent } from 'react'
 
-const AXES = { x: ['ArrowLeft', 'ArrowRight'], y: ['ArrowUp', 'ArrowDown'] }
+const AXES = { x: { back: 'ArrowLeft', on: 'ArrowRight' }, y: { back: 'ArrowUp', on: 'ArrowDown' } }
 
 /** −1 or 1 for an arrow key along one of these axes, and otherwise 0. */
 export function stepOf(key: string, axes: readonly ('x' | 'y')[] = ['x', 'y']): number {
-  return Number(axes.some((axis) => AXES[axis][1] === key)) - Number(axes.some((axis) => AXES[axis][0] === key))
+  if (axes.some((axis) => AXES[axis].back === key)) return -1
+  return axes.some((axis) => AXES[axis].on === key) ? 1 : 0
 }
 
 /** The item to which an arrow key, Home or End moves from the one at `index`. The arrows wrap around. */

@@ -121,7 +121,7 @@ export function CutButtons({ partition, world, dispatch }: BorderProps & Pick<La
         const at = healPoint(layout, pair)
         if (at === null) return null
         return (
-          <Mark key={a + b} id={name} className="cut-label" label={name} at={at} onPress={() => mend([[a], [b]])}>
+          <Mark key={name} id={name} className="cut-label" label={name} at={at} onPress={() => mend([[a], [b]])}>
             <title>{name}</title>
             <HealCross />
           </Mark>

@@ -34,6 +34,7 @@ export function Alphabet(props: AlphabetProps) {
   const pitch = alphabet.width / (LETTERS.length - first)
   const xOf = (letter: number) => alphabet.x + (letter - first) * pitch
   const boxOf = (letter: number) => ({ ...alphabet, x: xOf(letter), width: pitch })
+  const clickable = onMove && boundaries.length > 0 ? range(first, LETTERS.length) : []
   const ranks = namesOf(view).map(rankOf)
   return (
     <g>
@@ -57,7 +58,7 @@ export function Alphabet(props: AlphabetProps) {
         )
       })}
       {/* A click on a letter brings the nearest handle there. The keyboard moves the handles themselves. */}
-      {range(first, onMove && boundaries.length > 0 ? LETTERS.length : first).map((letter) => (
+      {clickable.map((letter) => (
         <rect
           key={letter}
           {...boxOf(letter)}
