@@ -9,7 +9,7 @@ import {
 import { versionId } from '../protocol/conflicts.ts'
 import type { Clocks } from '../types.ts'
 import type { Question } from './subjects.ts'
-import { drawBrokenRule } from './cause/broken-rule.ts'
+import { drawBrokenRule } from './cause/violation.ts'
 import { drawCommitOrder, drawWaiting } from './cause/commit-wait.ts'
 import { drawFarStamp, drawLetter, drawUnreached } from './cause/letters.ts'
 import type { Asked } from './cause/parts.ts'

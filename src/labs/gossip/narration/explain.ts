@@ -22,7 +22,7 @@ import {
   drawTurn,
   drawUnnoticed,
 } from './cause/belief.ts'
-import { drawBrokenRule } from './cause/broken-rule.ts'
+import { drawBrokenRule } from './cause/violation.ts'
 import { drawReconnect } from './cause/death.ts'
 import { drawMissedHeartbeat } from './cause/heartbeat.ts'
 import { drawJoin, drawLeave, drawShutdown } from './cause/join.ts'

@@ -4,7 +4,7 @@ import type { Gossip } from '../../types.ts'
 import { beliefOf, isLive, MAX_MATRIX } from '../../view-model/beliefs.ts'
 import { isStillSpreading } from '../reachability.ts'
 import { drawVerdict, firstVerdict, lastVerdict } from './accusation.ts'
-import { drawPushPullKill } from './broken-rule.ts'
+import { drawPushPullKill } from './violation.ts'
 import { type Asked, beliefsAbout, isCutEitherWay, lastTurn, PINK, rowOf, type Turn } from './parts.ts'
 
 /** Why a server has come to believe another dead, and why it still does. */
