@@ -82,7 +82,7 @@ test('a switch breaks its step of the proof, and the same moves with the rule on
   await expect(figure.locator('.cause-drawing').first()).toBeVisible()
   for (const [button, end] of [
     [/^Play this run/, /^✕/],
-    [/^The same moves/, /^✓ No rule is broken/],
+    [/^The same moves/, /^✓ No property is broken/],
   ] as const) {
     await figure.getByRole('button', { name: button }).click()
     await figure.getByRole('slider', { name: 'Time' }).fill('200')

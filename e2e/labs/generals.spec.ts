@@ -57,7 +57,7 @@ test('among three generals, one lying lieutenant overrules a loyal commander @re
   await expect(page.locator('[data-server="C"]')).toContainText('not obeyed')
 })
 
-test('Checks marks the rule that three generals break, and the win of four @release', async ({ lab, page }) => {
+test('Checks marks the property that three generals break, and the win of four @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playStory()
   await lab.doTask('Let L2 lie instead')

@@ -12,7 +12,7 @@ import { isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.
 /** The built library runs twice as fast as its source does under Playwright's compiler. */
 const LIBRARY = new URL('../../dist-node/index.js', import.meta.url).href
 
-/** A program unfolds all controls. A scenario adds *Back*, *Next*, *Why?* and the mark of a broken rule. */
+/** A program unfolds all controls. A scenario adds *Back*, *Next*, *Why?* and the mark of a broken property. */
 const MOST_CONTROLS = MOST_CONTROLS_IN_FREE_PLAY + 4
 
 /** Measures the open scenario at its middle and its end. */

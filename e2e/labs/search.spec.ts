@@ -52,10 +52,10 @@ test('a beat is reached, and states its result, only when its search is drawn @p
   page,
 }) => {
   await lab.open('?scenario=paxos/every-order&step=3')
-  const finished = page.getByRole('group', { name: '1000 random runs, of which 0 broke a rule' })
+  const finished = page.getByRole('group', { name: '1000 random runs, of which 0 broke a property' })
   const signs = [
     page.evaluate('window.netsplit.beat()'),
-    page.getByRole('region', { name: 'Caption' }).getByText('none breaks a rule').first().waitFor(),
+    page.getByRole('region', { name: 'Caption' }).getByText('none breaks a property').first().waitFor(),
   ]
   expect(await Promise.all(signs.map((sign) => sign.then(() => finished.count())))).toEqual([1, 1])
 })
@@ -72,7 +72,7 @@ test('random runs whose worker dies show the error, and no count @paxos @release
   await page.getByRole('region', { name: 'Caption' }).waitFor()
   await page.evaluate('window.netsplit.beat()')
   await expect(page.getByText('The runs stopped: out of memory.')).toBeVisible()
-  await expect(page.getByText('broke a rule')).toBeHidden()
+  await expect(page.getByText('broke a property')).toBeHidden()
 })
 
 test('searches a program in stages, goes on from a goal, and shows changed fields @release', async ({ lab, page }) => {

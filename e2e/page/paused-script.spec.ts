@@ -184,7 +184,7 @@ for (const id of ['raft/stale-read-lease', 'election/two-leaders', 'cap/one-cut'
     await lab.settled()
     const answer = await lab.caption.textContent()
     const print = await lab.fingerprint()
-    await expect(page.getByRole('button', { name: /^(Rule “.*”|\d+ rules) broken/ })).toHaveCount(
+    await expect(page.getByRole('button', { name: /^(Property “.*”|\d+ properties) broken/ })).toHaveCount(
       Number(id === 'raft/stale-read-lease'),
     )
     await named('Back').click()

@@ -114,7 +114,7 @@ async function counterexample(
   const harm = on.side.violations[0]?.text ?? (await harmIn(on))?.says
   if (harm) throw new Error(`expected nothing to break with the rule on, found: ${harm}`)
   const [damage, noDamage] = violation
-    ? [`“${violation.monitor}” is broken.`, 'No rule is broken.']
+    ? [`“${violation.monitor}” is broken.`, 'No property is broken.']
     : ENDINGS[allowed?.kind === 'loss' ? 'loss' : 'wrong']
   return {
     ...figure,
@@ -125,8 +125,8 @@ async function counterexample(
 
 /** With the rule off, and on. The second denies only what the first has shown that the topic looks for. */
 const ENDINGS = {
-  loss: ['A write is lost.', 'No rule is broken, and no write is lost.'],
-  wrong: ['An answer is wrong.', 'No rule is broken, and no answer is wrong.'],
+  loss: ['A write is lost.', 'No property is broken, and no write is lost.'],
+  wrong: ['An answer is wrong.', 'No property is broken, and no answer is wrong.'],
 } as const
 
 /** The worst wrong answer or lost write. */

@@ -62,7 +62,7 @@ export async function holdExpectations(played: Played, { until, expectsViolation
   const { expectations, violations, fired } = played.side
   const missed = expectations.find(({ ok }) => ok !== true)
   if (missed) throw new Error(`run.expect: “${missed.text}” does not hold`)
-  if (violations[0] && !expectsViolation) throw new Error(`run: it breaks a rule: ${violations[0].text}`)
+  if (violations[0] && !expectsViolation) throw new Error(`run: it breaks a property: ${violations[0].text}`)
   const refused = fired.find(({ problem }) => problem !== null)
   if (refused) throw new Error(`run.script[${refused.index}]: ${refused.problem}`)
 }

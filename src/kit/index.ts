@@ -201,7 +201,7 @@ export {
   type SearchModel,
   type SmallSetup,
   Unreadable,
-  type WitnessRule,
+  type WitnessTest,
 } from '../features/run/search-model.ts'
 export { serversWithClients } from '../features/definition/servers-with-clients.ts'
 export { defaultSetup } from '../features/definition/setup.ts'

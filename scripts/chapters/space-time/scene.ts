@@ -199,7 +199,7 @@ function stretchOf({ holds }: Player, played: Timeline, { stretches }: HandleBlo
   if (other !== undefined) throw new Error(`${where}, both “${words}” and “${other}” apply`)
   const [violation] = played.chronicle.violations
   if (violation && stretches[words]?.tone !== 'broken')
-    throw new Error(`${where}, the run breaks a rule, so “${words}” needs the tone broken: ${violation.text}`)
+    throw new Error(`${where}, the run breaks a property, so “${words}” needs the tone broken: ${violation.text}`)
   return words
 }
 

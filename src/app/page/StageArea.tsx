@@ -73,7 +73,7 @@ export const StageArea = memo(function StageArea() {
   )
 })
 
-/** A scenario's caption and a talk leave out the header's count of broken rules. */
+/** A scenario's caption and a talk leave out the header's count of broken properties. */
 function marksDamage(state: PageState): boolean {
   const { scenario, outline, violations, run, frame, presenting, embedded } = state
   if (narratorOf(state) === 'cues') return outline?.breaksRule === true || violations.length > 0

@@ -33,16 +33,16 @@ it('counts a request that is open at the end only if it is overdue', async () =>
   expect(headline).toMatch(/3 of 3 runs had nothing to measure\. The median is \d+ ms with no loss/)
 })
 
-it('counts the runs that broke a rule, under any metric', async () => {
+it('counts the runs that broke a property, under any metric', async () => {
   const scenario = raft({ setup: { mistakes: ['voteTwice'] }, until: '1s' })
   const { headline, rows } = await play(scenario, 20, { metric: 'broken' })
   const count = rows[0]?.runs.filter(({ value }) => value !== 0).length
-  expect(headline).toBe(`With your settings, ${count} of 20 runs broke a rule.`)
+  expect(headline).toBe(`With your settings, ${count} of 20 runs broke a property.`)
   expect((await play(scenario, 20, { metric: 'messages' })).headline).toContain(`${headline} The median`)
-  expect((await play(raft({}), 2, { metric: 'broken' })).headline).toBe('No run broke a rule.')
+  expect((await play(raft({}), 2, { metric: 'broken' })).headline).toBe('No run broke a property.')
 })
 
-it('tells of a lost write that breaks no rule', async () => {
+it('tells of a lost write that breaks no property', async () => {
   const file = readFileSync(new URL('../../labs/ring/scenarios/last-write-loses-one.yaml', import.meta.url), 'utf8')
   const { headline } = await play(parse(file) as object, 3, { metric: 'broken' })
   expect(headline).toMatch(/^With your settings, 3 of 3 runs lost a write or gave a wrong answer\./)

@@ -8,7 +8,7 @@ import { Timeline } from '../timeline/timeline.ts'
 
 /**
  * What a scenario's answer can be about if its author has named no subject, best first: the latest wrong answer, a
- * broken rule, the request that the script ended on, and the subject of the headline that free play would show.
+ * broken property, the request that the script ended on, and the subject of the headline that free play would show.
  */
 export function subjectsAt(shown: Timeline, at: Micros, situate: Situate<unknown> | undefined): Subject[] {
   const timeline = at < shown.moment.at ? replayUntil(shown, at) : shown

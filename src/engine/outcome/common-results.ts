@@ -14,20 +14,20 @@ const firstTwo = (names: readonly string[]): string =>
 
 function brokenRules(monitors: readonly string[]): Pick<RunResult, 'topic' | 'kind' | 'which' | 'says'> {
   const names = [...new Set(monitors)].map((name) => `“${name}”`)
-  const says = names.length > 1 ? `the rules ${firstTwo(names)} are broken` : `the rule ${names[0]} is broken`
-  return { topic: 'which rules are broken', kind: 'rule', which: names.toSorted().join(), says }
+  const says = names.length > 1 ? `the properties ${firstTwo(names)} are broken` : `the property ${names[0]} is broken`
+  return { topic: 'which properties are broken', kind: 'rule', which: names.toSorted().join(), says }
 }
 
-/** The rules that these settings promise. */
-export function rules(violations: readonly Violation[]): RunResult {
+/** The properties that these settings promise. */
+export function properties(violations: readonly Violation[]): RunResult {
   const [first] = violations
   if (first === undefined)
     return {
       id: 'rules',
-      topic: 'which rules are broken',
+      topic: 'which properties are broken',
       state: 'kept',
       weight: 0,
-      says: 'no rule is broken',
+      says: 'no property is broken',
       subject: null,
     }
   return {
@@ -36,14 +36,14 @@ export function rules(violations: readonly Violation[]): RunResult {
     state: 'broken',
     grade: 'broken',
     weight: 90,
-    generally: 'a rule is broken',
+    generally: 'a property is broken',
     at: first.at,
     subject: { type: 'event', seq: first.seq },
   }
 }
 
-/** Rules that did not hold, in a run that does not promise them. That is no violation. */
-export function unpromisedRules(watched: readonly Watched[], violations: readonly Violation[], now: Micros) {
+/** Properties that did not hold, in a run that does not promise them. That is no violation. */
+export function unpromisedProperties(watched: readonly Watched[], violations: readonly Violation[], now: Micros) {
   const failed = watched
     .filter(({ monitor, upshot }) => upshot?.held === false && !violations.some((one) => one.monitor === monitor))
     .map(({ monitor }) => monitor)
@@ -53,8 +53,8 @@ export function unpromisedRules(watched: readonly Watched[], violations: readonl
     id: 'unpromised rules',
     ...rest,
     says: `${says} (not guaranteed in this run)`,
-    otherwise: 'no rule is broken',
-    generally: 'a rule that is not guaranteed is broken',
+    otherwise: 'no property is broken',
+    generally: 'a property that is not guaranteed is broken',
     state: 'broken',
     grade: 'allowed',
     weight: 85,
@@ -99,7 +99,7 @@ export function headline(
 ): RunResult {
   const { state, text, tells } = situation
   const tone = toneOf(situation)
-  // A wrong answer or a broken rule has its own result.
+  // A wrong answer or a broken property has its own result.
   const isWarning = state === 'stuck' || (tells === undefined && (tone === 'bad' || tone === 'allowed'))
   const grade = tone === 'bad' ? 'broken' : 'allowed'
   // Old news does not tell that the system is stuck now, and a failed request does not tell a broken promise.

@@ -9,7 +9,7 @@ import type { LabTypes } from '../../kernel/types.ts'
 import { situationNow } from '../pace/situation-now.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { requestResults } from './answers.ts'
-import { headline, rules, runningServers, unpromisedRules } from './common-results.ts'
+import { headline, properties, runningServers, unpromisedProperties } from './common-results.ts'
 import { lostWrites, returnedWrites } from './losses.ts'
 
 /** The lab's functions from which an outcome is computed. They load on demand. */
@@ -40,8 +40,8 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
       ...requestResults(timeline, situation.state === 'stuck'),
       lostWrites(timeline),
       returnedWrites(timeline),
-      rules(context.violations),
-      unpromisedRules(witness.watched(), context.violations, world.now),
+      properties(context.violations),
+      unpromisedProperties(witness.watched(), context.violations, world.now),
       runningServers(world),
       ...(results?.(played) ?? []).map((one) => one && { at: world.now, ...one }),
     ].flatMap((one) => one || [])

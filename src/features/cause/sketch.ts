@@ -25,7 +25,7 @@ export interface Inquiry<T extends LabTypes> {
   isAbout: (result: { seq: number }) => boolean
   /** The state of affairs that a headline or a result has named. */
   headline: AskedHeadline | null
-  /** The rule that was found broken at `event`. */
+  /** The property that was found broken at `event`. */
   violation: Violation | null
   /** The write that was lost at `event`, if no request made it. */
   lost: SavedWrite | null

@@ -5,7 +5,7 @@ import type { MessageId, OperationId, ProcessId } from '../../kernel/types.ts'
 export type Subject =
   /** A client's request: its answer, its loss, or why it still waits. */
   | { type: 'operation'; id: OperationId }
-  /** Something that happened, such as a vote or a broken rule. */
+  /** Something that happened, such as a vote or a broken property. */
   | { type: 'event'; seq: number }
   /** A state of affairs that the lab names, such as that no side has a majority. */
   | ({ type: 'headline' } & AskedHeadline)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { resultText } from './result.ts'
 
 it.each([
-  ['no rule is broken', 'No rule is broken.'],
+  ['no property is broken', 'No property is broken.'],
   ['n1 stays leader', 'n1 stays leader.'],
   ['x = 1 is erased', 'x = 1 is erased.'],
   ['mango ← 2kg is lost', 'mango ← 2kg is lost.'],

@@ -17,7 +17,7 @@ export type RunOutcome = readonly RunResult[]
  */
 export type Grade = 'fine' | 'allowed' | 'broken' | 'not checked'
 
-/** A broken rule, lost writes, a wrong or a failed answer, something that cannot go on, or a result of the lab's own. */
+/** A broken property, lost writes, a wrong or a failed answer, something that cannot go on, or a result of the lab's own. */
 export type ResultKind = 'rule' | 'loss' | 'wrong' | 'failed' | 'stuck' | 'lab'
 
 /** One part of an outcome. Two runs are compared by the results that have the same id. */
@@ -47,7 +47,7 @@ export interface RunResult {
   weight: number
   /** Two runs differ if their states do, or else if their amounts differ clearly. */
   state?: string
-  /** Tells results of the same state apart: the names of the broken rules. */
+  /** Tells results of the same state apart: the names of the broken properties. */
   which?: string
   amount?: Amount
   /** How a count grew until the result was reached. `x` has the unit of `amount`. *What if…* draws both runs' in one chart. */

@@ -9,7 +9,7 @@ import type { Sentence } from '../narration/sentence.ts'
 export interface Damage {
   /** The number of lost writes. */
   lost: number
-  /** The first violation of each rule. */
+  /** The first violation of each property. */
   broken: readonly Violation[]
   wiped: readonly ProcessId[]
   /** In the lab's words. */
@@ -25,7 +25,7 @@ interface Known {
   lost: number
 }
 
-/** The first violation of each rule, up to the event `seq`. */
+/** The first violation of each property, up to the event `seq`. */
 export function firstViolations(violations: readonly Violation[], seq: number): Violation[] {
   const first = new Map<string, Violation>()
   for (const one of violations) if (one.seq <= seq && !first.has(one.monitor)) first.set(one.monitor, one)
@@ -55,16 +55,17 @@ export const forExport = (damage: Damage, hasNames: boolean): Damage => ({
   broken: damage.broken.map((one) => ({ ...one, text: (hasNames && one.reported) || (one.withIds ?? one.text) })),
 })
 
-/** `2 writes lost, 6 rules broken, 3 disks wiped`, or empty. */
+/** `2 writes lost, 6 properties broken, 3 disks wiped`, or empty. */
 export function damageText({ lost, broken, wiped, other = [] }: Damage): string {
-  const rules = broken.length > 1 ? `${broken.length} rules broken` : broken[0] && `Rule “${broken[0].monitor}” broken`
+  const properties =
+    broken.length > 1 ? `${broken.length} properties broken` : broken[0] && `Property “${broken[0].monitor}” broken`
   const disks = wiped.length > 0 && `${wiped.length} ${wiped.length > 1 ? 'disks' : 'disk'} wiped`
   const writes = lost > 0 && `${lost} acknowledged ${lost > 1 ? 'writes' : 'write'} lost`
-  return [writes, ...other, rules, disks].filter(Boolean).join(', ')
+  return [writes, ...other, properties, disks].filter(Boolean).join(', ')
 }
 
 export const brokenText = ({ at, monitor, text }: Violation): string =>
-  `Rule “${monitor}” broken at ${formatInstant(at)}: ${text}`
+  `Property “${monitor}” broken at ${formatInstant(at)}: ${text}`
 
 const MOST_NAMED = 9
 

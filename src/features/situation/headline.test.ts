@@ -9,7 +9,7 @@ const answer = (verdict: string, seq: number, operation = 'c1#1') =>
 const LOST = answer('lost', 20)
 const STALE = answer('stale', 30, 'c2#1')
 const violations = [{ monitor: 'One Leader', text: 'two lead', seq: 15, at: 15 }]
-const BROKEN = 'A rule is broken: two lead (One Leader).'
+const BROKEN = 'A property is broken: two lead (One Leader).'
 const refusal = { kind: 'refusal', text: 'Not done: n1 is down', seq: 11, at: 10 }
 const ACTED = { last: { type: 'crash' }, actedAt: 10, answers: [], violations: [], events: [], requests: [] }
 

@@ -99,7 +99,7 @@ function answerNews(wrong: JudgedAnswer, violations: readonly Violation[]): BadN
 }
 
 function violationNews({ text, monitor, seq, at }: Violation): BadNews {
-  const words = `A rule is broken: ${text.replace(/\.$/, '')} (${monitor}).`
+  const words = `A property is broken: ${text.replace(/\.$/, '')} (${monitor}).`
   return { text: words, hint: '', tone: 'bad', seq, subject: subjects.event({ seq }), at, failedAt: at }
 }
 

@@ -152,8 +152,8 @@ function answersText(question: Question, rows: readonly PlayedRow[]): string {
   const high = ranked[0]
   const low = ranked.at(-1)
   if (!high || !low) return ''
-  // Broken rules have been told as failures.
-  if (question.id === BROKEN) return high.summary.yes === 0 ? 'No run broke a rule.' : ''
+  // Broken properties have been told as failures.
+  if (question.id === BROKEN) return high.summary.yes === 0 ? 'No run broke a property.' : ''
   const were = `${question.unit} were ${question.answers?.[1]}`
   const lead = `${shareText(high.summary)} ${were}`
   if (high === low) return `${lead} with ${high.name}.`

@@ -20,7 +20,7 @@ export function countFailures({ unstarted = 'no start' }: Question, dots: readon
     return { kind, count: sum(({ failures }) => failures?.[kind]), total, of, did, label }
   }
   return [
-    counted('broken', 'runs', 'broke a rule', 'broke a rule'),
+    counted('broken', 'runs', 'broke a property', 'broke a property'),
     counted('wrong', 'runs', 'lost a write or gave a wrong answer', 'wrong answer'),
     counted('unstarted', 'runs', `had ${unstarted}`, unstarted),
     counted('refused', 'runs', 'refused a command', 'refused a command'),
@@ -34,7 +34,7 @@ export function countFailures({ unstarted = 'no start' }: Question, dots: readon
 export const failuresIn = (question: Question, dots: readonly Dot[]): Failure[] =>
   countFailures(question, dots).filter(({ count }) => count > 0)
 
-/** Sorts broken rules first, and the others by their share. */
+/** Sorts broken properties first, and the others by their share. */
 export const byGravity = (a: Failure, b: Failure): number =>
   Number(b.kind === 'broken') - Number(a.kind === 'broken') || b.count / b.total - a.count / a.total
 

@@ -3,7 +3,7 @@ import type { RunOutcome } from '../outcome/result.ts'
 import { sentenceOf } from './sentences.ts'
 import { contrastsOf, type TwinVerdict } from './verdict.ts'
 
-/** One part of an outcome: an answer, the rules, or one of the lab's results. The words may change between releases. */
+/** One part of an outcome: an answer, the properties, or one of the lab's results. The words may change between releases. */
 interface ComparedResult {
   text: string
   state?: string

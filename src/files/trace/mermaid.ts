@@ -35,7 +35,7 @@ export function mermaid(
   for (const event of events) {
     const next = linesOf(lab, event, told, names)
     for (const { seq, monitor } of damage.broken)
-      if (seq === event.seq) next.push(note(`Rule “${monitor}” breaks here`))
+      if (seq === event.seq) next.push(note(`Property “${monitor}” breaks here`))
     arrows += next.filter((line) => line.includes(ARROW) || line.includes(LOST)).length
     characters += next.join('\n').length
     if (arrows > MAX_ARROWS || characters > MAX_CHARACTERS) {

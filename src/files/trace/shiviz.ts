@@ -23,7 +23,7 @@ export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: Li
   for (const event of events) {
     const broken = damage.broken.filter(({ seq }) => seq === event.seq)
     const text = [textOf(lab, event, told) ?? [], broken.map(brokenText).map(oneLine)].flat().join('. ')
-    // A rule may break at an event without a process, such as a cut.
+    // A property may break at an event without a process, such as a cut.
     const host = 'process' in event ? event.process : (broken[0]?.nodes[0] ?? clocks.keys().next().value)
     if (text === '' || host === undefined) continue
     const clock = clocks.get(host) ?? new Map<ProcessId, number>()

@@ -170,7 +170,7 @@ export class OwnTime extends Player {
     const { frame, notices } = this.#get()
     if (frame?.stoppedAt === undefined) return
     const { monitor, at, text } = frame.stoppedAt
-    const bad = `Stopped at ${formatInstant(at)}: the rule “${monitor}” is broken. ${text.replace(/\.?$/, '.')}`
+    const bad = `Stopped at ${formatInstant(at)}: the property “${monitor}” is broken. ${text.replace(/\.?$/, '.')}`
     this.#update({ playing: false, panel: 'checks', details: true, notices: { ...notices, bad } })
     this.moveCursor(moment.at)
   }

@@ -70,7 +70,7 @@ describe('in a free run', () => {
     expect(told(30, known, { text: 'All is safe.' }).text).toBe('m1 is lost.')
   })
 
-  it('an event that has been read gives way to the present, and a broken rule stays with its time', () => {
+  it('an event that has been read gives way to the present, and a broken property stays with its time', () => {
     const now = { text: 'n3 leads.' }
     expect(told(45, known, now)).toMatchObject({ text: 'n2 leads.', at: 40 })
     expect(told(45, { ...known, readUpTo: 40 }, now)).toEqual({
@@ -100,7 +100,7 @@ describe('in a free run', () => {
   it('a violation outranks a later outcome', () => {
     const violations = [{ at: 25, seq: 25, monitor: 'One Leader', text: 'two lead' }]
     expect(told(20, { ...known, violations }).text).toBe('m1 is lost.')
-    expect(told(40, { ...known, violations }).text).toBe('A rule is broken: two lead (One Leader).')
+    expect(told(40, { ...known, violations }).text).toBe('A property is broken: two lead (One Leader).')
   })
 
   it('says that all is normal before any event, and that a paused run needs Play after an action', () => {

@@ -4,7 +4,7 @@ import { useStore } from '../../core/store.ts'
 import { damageNow } from './damage-now.ts'
 import './damage-mark.css'
 
-/** Keeps lost writes, broken rules and wiped disks in sight, while the caption goes on to other things. */
+/** Keeps lost writes, broken properties and wiped disks in sight, while the caption goes on to other things. */
 export function DamageMark() {
   const text = useStore((s) => damageText(damageNow(s)))
   const first = useStore((s) => damageNow(s).broken[0])

@@ -61,7 +61,7 @@ function StagesNote() {
     <div className="search-note stack">
       <p>Each stage sets up one situation and tries its faults in every place. Open a stage to see what it covers.</p>
       <Button onClick={() => void chooseStart('small')}>Choose your own bounds</Button>
-      <p>To check a rule of your own, add it to your program and run the tests:</p>
+      <p>To check a property of your own, add it to your program and run the tests:</p>
       <pre>{'invariant((states) =>\n  Object.values(states)\n    .every((s) => …))'}</pre>
     </div>
   )

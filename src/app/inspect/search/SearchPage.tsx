@@ -25,8 +25,8 @@ export function SearchPage() {
             {job?.request.goal
               ? `Can this happen: ${job.request.goal}?`
               : job?.stages
-                ? 'Does one of these situations break a rule?'
-                : 'Can any order of events break a rule?'}
+                ? 'Does one of these situations break a property?'
+                : 'Can any order of events break a property?'}
           </h2>
         </div>
         {news?.type !== 'refused' && (

@@ -71,7 +71,7 @@ function resultOf(job: SearchJob, result: SearchResult): Said {
 function pathOf({ request }: SearchJob, verdict: SearchResult['verdict']): Pick<OpenPath, 'name' | 'ending'> {
   if (verdict.type !== 'broken')
     return { name: 'Path to the goal', ending: { tone: 'good', text: `The goal holds: ${request.goal}.` } }
-  const text = `A rule is broken: ${spelled(verdict.text).replace(/\.$/, '')} (${verdict.monitor}).`
+  const text = `A property is broken: ${spelled(verdict.text).replace(/\.$/, '')} (${verdict.monitor}).`
   return { name: 'Counterexample', ending: { tone: 'bad', text } }
 }
 

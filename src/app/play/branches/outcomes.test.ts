@@ -28,7 +28,7 @@ it.each([
   ['no result yet', ['+n3 wins'], ['>You crashed n3', '.n1 votes'], ['n3 wins', undefined]],
   ['a common start', ['+n3 wins', '-x is lost'], ['+n3 wins', '+x is saved'], ['x is lost', 'x is saved']],
   ['the same result', ['.n2 votes', '+n3 wins'], ['.n4 votes', '+n3 wins'], ['n3 wins', 'n3 wins']],
-  ['a violation', ['+n3 wins', '!Safety'], ['+n1 wins'], ['A rule is broken (Safety)', 'n1 wins']],
+  ['a violation', ['+n3 wins', '!Safety'], ['+n1 wins'], ['A property is broken (Safety)', 'n1 wins']],
   ['routine events', ['#The scenario crashed b1', '.b2 leads'], ['.b3 leads'], ['b2 leads', 'b3 leads']],
   ['a quiet past', [], ['+n1 wins'], [undefined, 'n1 wins']],
 ])('contrasts two futures: %s', (_, before, now, told) => {
@@ -37,5 +37,9 @@ it.each([
 
 it('sums a branch up in three different results, never without its violation', () => {
   const outcomes = run('!Safety', '+x is saved', '-Term 2: split', '-Term 3: split', '.n1 votes', '+n1 wins')
-  expect(summaryOf(outcomes).map(({ text }) => text)).toEqual(['A rule is broken (Safety)', 'Term 3: split', 'n1 wins'])
+  expect(summaryOf(outcomes).map(({ text }) => text)).toEqual([
+    'A property is broken (Safety)',
+    'Term 3: split',
+    'n1 wins',
+  ])
 })

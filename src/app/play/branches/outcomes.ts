@@ -18,7 +18,7 @@ export interface Outcome {
 export function outcomesOf({ stories, violations }: Happened, from: Micros, to = Infinity): Outcome[] {
   const all = [
     ...violations.map(
-      ({ at, monitor }): Outcome => ({ at, text: `A rule is broken (${monitor})`, tone: 'bad', weight: 2 }),
+      ({ at, monitor }): Outcome => ({ at, text: `A property is broken (${monitor})`, tone: 'bad', weight: 2 }),
     ),
     ...stories
       .filter(({ tone, kind }) => tone !== 'user' && kind === undefined)
@@ -54,7 +54,7 @@ function onlyIn(own: readonly Outcome[], others: readonly Outcome[], least: numb
   return own.filter(({ text, weight }) => weight >= least && !known.has(text))
 }
 
-/** The tone and the first two words without numbers: `n3 wins term 2` and `n1 wins term 3` are of one kind. Each broken rule is its own. */
+/** The tone and the first two words without numbers: `n3 wins term 2` and `n1 wins term 3` are of one kind. Each broken property is its own. */
 const kindOf = ({ text, tone, weight }: Outcome): string =>
   weight === 2 ? text : `${tone} ${text.split(' ', 2).join(' ').replaceAll(/\d/g, '')}`
 

@@ -6,7 +6,7 @@ import { drawImage, type ExportedImage } from './draw.ts'
 import { finished } from './finished.ts'
 import './stamp.css'
 
-/** The lost writes, broken rules and wiped disks so far, of the page's run or of both sides. Empty if there are none. */
+/** The lost writes, broken properties and wiped disks so far, of the page's run or of both sides. Empty if there are none. */
 export function damageOnPage(): string {
   const state = useStore.getState()
   // Each picture of an answer has its own.

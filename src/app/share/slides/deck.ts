@@ -37,7 +37,7 @@ export interface Slide extends SlideWords {
   kind: ShownBeat['kind'] | 'cover'
   /** The stage, as the data URL of a PNG in the shape of `PICTURE`. */
   picture: string | null
-  /** The broken rules and wiped disks so far. */
+  /** The broken properties and wiped disks so far. */
   damage?: string
   notes: string
   /** The address of the live moment. */

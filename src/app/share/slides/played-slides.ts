@@ -29,7 +29,7 @@ type Told = Pick<Slide, 'title' | 'words' | 'notes'>
 
 /**
  * A headline may not name the action that led to it, so the action and its phases stand below it. The notes give their
- * times, the rules that broke, and why the run is stuck. The speaker's own words and notes come first.
+ * times, the properties that broke, and why the run is stuck. The speaker's own words and notes come first.
  */
 export function outcomeTeller(): (own: Told) => Promise<Omit<Told, 'title'>> {
   let summary: RunSummary | undefined

@@ -19,7 +19,7 @@ import { drawRecording, drawSnapshot, drawUnsentMarker } from './cause/draw-snap
 
 export const explainer: Explainer<Broadcast> = { draw }
 
-/** Draws the subject of a question: a headline, a broken rule, an event or a server. */
+/** Draws the subject of a question: a headline, a broken property, an event or a server. */
 function draw(inquiry: Inquiry<Broadcast>): void {
   const { trace, sketch, headline, violation, event, process } = inquiry
   const { world } = trace
@@ -27,7 +27,7 @@ function draw(inquiry: Inquiry<Broadcast>): void {
   if (world.config.topic === 'order') for (const id of world.ids('server')) sketch.cast(id, { hue: castOf(id).hue })
   if (world.config.topic === 'order' && world.config.order === 'total') sketch.cast(SEQUENCER, { role: 'sequencer' })
   if (headline !== null) drawHeadline(inquiry, chat, headline)
-  else if (violation !== null && event !== null) drawBrokenRule(inquiry, chat, event)
+  else if (violation !== null && event !== null) drawViolation(inquiry, chat, event)
   else if (event !== null) drawEvent(inquiry, chat, event)
   else if (process !== null) drawServer(inquiry, chat, process)
   // A scenario may end on a headline that has nothing to explain.
@@ -60,7 +60,7 @@ function drawHeadline(inquiry: Inquiry<Broadcast>, chat: ChatSketch, { id, key, 
   }
 }
 
-function drawBrokenRule(inquiry: Inquiry<Broadcast>, chat: ChatSketch, event: Event<Broadcast>): unknown {
+function drawViolation(inquiry: Inquiry<Broadcast>, chat: ChatSketch, event: Event<Broadcast>): unknown {
   const [first = '', second] = inquiry.violation?.nodes ?? []
   switch (inquiry.violation?.monitor) {
     case EVERYONE:

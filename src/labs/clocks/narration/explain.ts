@@ -9,7 +9,7 @@ import {
 import { versionId } from '../protocol/conflicts.ts'
 import type { Clocks } from '../types.ts'
 import type { Question } from './subjects.ts'
-import { drawBrokenRule } from './cause/violation.ts'
+import { drawViolation } from './cause/violation.ts'
 import { drawCommitOrder, drawWaiting } from './cause/commit-wait.ts'
 import { drawFarStamp, drawLetter, drawUnreached } from './cause/letters.ts'
 import type { Asked } from './cause/parts.ts'
@@ -18,14 +18,14 @@ import { drawTime, drawUpdate } from './cause/time.ts'
 
 export const explainer: Explainer<Clocks> = { draw }
 
-/** Draws the subject of a question: a headline, a broken rule, a lost plan, an event or a friend. */
+/** Draws the subject of a question: a headline, a broken property, a lost plan, an event or a friend. */
 function draw(asked: Asked): unknown {
   const { trace, sketch, headline, violation, event, request, process } = asked
   // A given diagram is its own picture.
   if (trace.world.config.start && violation === null) return undefined
   sketch.people(...trace.world.ids('server'))
   if (headline !== null) return drawHeadline(asked, headline)
-  if (violation !== null && event !== null) return drawBrokenRule(asked, event)
+  if (violation !== null && event !== null) return drawViolation(asked, event)
   const outcome = request?.completed?.outcome
   if (request?.wrong && outcome?.type === 'decided')
     return drawDropped(asked, versionId(outcome.version), request.wrong.seq)

@@ -28,7 +28,7 @@ function draw(inquiry: Inquiry<Crdt>): void {
     )
   else if (process !== null && world.ids('server').includes(process)) drawDevice(inquiry, process)
   if (violation !== null && event !== null && sketch.question !== null)
-    sketch.mark(event, '', { tell: `That breaks the rule “${violation.monitor}”.` })
+    sketch.mark(event, '', { tell: `That breaks the property “${violation.monitor}”.` })
 }
 
 function drawDevice(inquiry: Inquiry<Crdt>, id: ProcessId): void {

@@ -9,7 +9,7 @@ const failures = async (name: string, rules?: number): Promise<string[]> => {
 
 describe.each(casesOf('discovery'))('the case %s', (name) => {
   it('passes', async () => expect(await failures(name)).toEqual([]))
-  it('fails under the rules of version 1', async () => expect(await failures(name, 1)).not.toEqual([]))
+  it('fails in version 1', async () => expect(await failures(name, 1)).not.toEqual([]))
 })
 
 /** `keepsAddressesValid` matters only after hundreds of starts, which race.test.ts makes. */

@@ -236,7 +236,7 @@ it('says that DNS is down, and not that it has yet to record an instance', async
 
 it.each([
   ['leaves out a dead address', true, ['10.0.0.11', '10.0.0.13', '10.0.1.12']],
-  ['gave out its snapshot under the rules of version 3', false, ['10.0.0.11', '10.0.0.12', '10.0.0.13']],
+  ['gave out its snapshot in version 3', false, ['10.0.0.11', '10.0.0.12', '10.0.0.13']],
 ])('a restarted registry %s', async (_title, replays, addresses) => {
   if (!replays) vi.spyOn(since4, 'replaysBeforeReads').mockReturnValue(false)
   const { look, press } = await afterRegistryCrash()

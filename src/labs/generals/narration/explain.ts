@@ -37,7 +37,7 @@ function draw(inquiry: Inquiry<Generals>): void {
   else if (process !== null && trace.world.has(process)) drawProcess(inquiry, process)
 }
 
-/** A broken rule of PBFT. */
+/** A broken property of PBFT. */
 function drawViolation(inquiry: Inquiry<Generals>, event: Event<Generals>): void {
   if (isNote(event, 'executed')) {
     drawLostNumber(inquiry, event)

@@ -95,7 +95,7 @@ it('promises nothing while a loyal message takes longer than a round, though it 
   expect(watch.unpromised()).toContain('A loyal general was not heard in time, so nothing is promised.')
 })
 
-it('marks the rule that a liar breaks among three generals, without a violation', () => {
+it('marks the property that a liar breaks among three generals, without a violation', () => {
   const { sim, violations, watch } = begin(3, { problem: 'oral', liars: 'L2 flip' })
   sim.advanceTo(seconds(1))
   expect(violations).toEqual([])

@@ -22,7 +22,7 @@ import {
   drawTurn,
   drawUnnoticed,
 } from './cause/belief.ts'
-import { drawBrokenRule } from './cause/violation.ts'
+import { drawViolation } from './cause/violation.ts'
 import { drawReconnect } from './cause/death.ts'
 import { drawMissedHeartbeat } from './cause/heartbeat.ts'
 import { drawJoin, drawLeave, drawShutdown } from './cause/join.ts'
@@ -44,13 +44,13 @@ export const explainer: Explainer<Gossip> = {
 const SERVERS = 7
 const MOST_TRIED = 20
 
-/** Draws the subject of a question: a broken rule, a headline, a belief, a server or an event. */
+/** Draws the subject of a question: a broken property, a headline, a belief, a server or an event. */
 function draw(inquiry: Inquiry<Gossip>): void {
   const { trace, sketch, event, request, process, item, headline, violation, lost } = inquiry
   const asked = { ...inquiry, until: trace.end, world: trace.world }
   sketch.colour(SERVERS)
   if (headline !== null) drawHeadline({ ...asked, event: null }, headline)
-  else if (violation !== null && event !== null) drawBrokenRule(endingAt(asked, event), event, violation)
+  else if (violation !== null && event !== null) drawViolation(endingAt(asked, event), event, violation)
   else if (lost !== null && event !== null) drawNews(endingAt(asked, event), (lost.data as Write).rumour)
   else if (request !== null) drawNews(asked, request.what.rumour)
   else if (event?.type === 'noted') drawNote(endingAt(asked, event), event)

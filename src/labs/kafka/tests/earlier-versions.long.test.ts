@@ -7,7 +7,7 @@ import { lab } from '../lab.ts'
 import { since2, since3, since4 } from '../legacy/versions.ts'
 import { playScenario } from './play.testing.ts'
 
-/** For each switch: a case that depends on it, and its fingerprint under the rules of version 1. */
+/** For each switch: a case that depends on it, and its fingerprint in version 1. */
 const WITNESSES: Record<keyof typeof since2, [name: string, fingerprint: string]> = {
   clearsElr: ['lowered-minimum-keeps-elr', 'f701d28cd63ed29c'],
   electsPeriodically: ['unclean-switched-on', 'fb3b7e94460534c3'],

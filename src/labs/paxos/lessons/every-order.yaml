@@ -26,7 +26,7 @@ beats:
   - at: 0ms
     before: [{ begin: n1, value: blue }, { begin: n3, value: orange }]
     tell: We have planted a bug in Paxos. Will a test find it?
-    say: Here a **promise** hides the server’s last vote. The test checks an **invariant**, a rule for every moment. Two ballots with votes for different colours must never both be able to win.
+    say: Here a **promise** hides the server’s last vote. The test checks an **invariant**, a property of every moment. Two ballots with votes for different colours must never both be able to win.
     stage: { picture: value, show: [ballots] }
     next: Run the test
 
@@ -39,7 +39,7 @@ beats:
     check: [no violation]
     next: Run 1,000 tests
 
-  - reveal: Of a thousand runs with random delays, none breaks a rule.
+  - reveal: Of a thousand runs with random delays, none breaks the invariant.
     say: Each green dot is a run that passed. Three messages take at least 27 ms, so they can beat a single one, but almost never do.
     why: >-
       One proposer must finish a whole round trip, and then answer its rival, before the rival's other request arrives.

@@ -4,7 +4,7 @@ import { serverState } from '../view-model/observe.ts'
 
 export const explainer: Explainer<Ping> = { draw }
 
-/** Explains the subject of *Why?*: a broken rule, a missed answer, or a server. Of any other, it asks nothing. */
+/** Explains the subject of *Why?*: a broken property, a missed answer, or a server. Of any other, it asks nothing. */
 function draw(inquiry: Inquiry<Ping>): void {
   const { trace, event, violation, process } = inquiry
   const missed = trace.notes('missed').findLast((one) => one === event || one.process === process)

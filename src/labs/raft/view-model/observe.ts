@@ -53,7 +53,7 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   const lastCommits = shownBy(past, monotonicState) ?? {}
   const broken = [...new Set(past?.violations?.flatMap(({ monitor, at = 0 }) => (at <= world.now ? monitor : [])))]
   const commits = ids.map((id) => lastCommits[id] ?? 0)
-  // Comparing whole logs is slow, and finds nothing until a rule is broken.
+  // Comparing whole logs is slow, and finds nothing until a property is broken.
   const clash = broken.length > 0 ? clashOf(logs, commits) : null
   const fork = clash ?? forkOf(logs)
   const hueOf = huesOf(world, isGiven || world.workload ? latest : entriesInView(logs, longest))

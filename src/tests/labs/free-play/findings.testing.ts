@@ -44,7 +44,9 @@ function hiddenFailures({ headline, situation, context }: Screen): (string | fal
   const own = wrong.find(({ verdict, operation }) => verdict === 'lost' || requests.some(({ id }) => id === operation))
   const broken = violations.find(({ at }) => at > actedAt) ?? wrong.find(({ promise }) => promise === 'broken')
   const tellsBroken =
-    situation.state === 'broken' || headline.text.startsWith('A rule is broken') || headline.wrong?.promise === 'broken'
+    situation.state === 'broken' ||
+    headline.text.startsWith('A property is broken') ||
+    headline.wrong?.promise === 'broken'
   const hidden = tellsBroken ? undefined : (broken ?? (headline.wrong ? undefined : own))
   return [
     hidden !== undefined && `“${headline.text}” hides “${hidden.text}”`,

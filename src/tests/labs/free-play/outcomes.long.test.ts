@@ -44,7 +44,7 @@ test.each([raft, gossip, ring] as AnyLab[])(
   },
 )
 
-test('a step tells the rule that it broke, although its write is committed', async () => {
+test('a step tells the property that it broke, although its write is committed', async () => {
   const player = await open(raft)
   const all = (type: 'crash' | 'wipe' | 'restart', ...ids: string[]) =>
     player.press({ commands: ids.map((process) => ({ type, process })) })
@@ -59,7 +59,7 @@ test('a step tells the rule that it broke, although its write is committed', asy
   player.wait(2 * SECOND)
   const { headline, situation } = player.look()
   expect(situation.text).toContain('Cleo’s y = 1 is committed.')
-  expect(headline.text).toMatch(/^A rule is broken/)
+  expect(headline.text).toMatch(/^A property is broken/)
   expect((await outcomesOf(player)).at(-1)?.headline).toBe(headline.text)
 })
 

@@ -135,7 +135,7 @@ test('the result counts the time in which a leader has no majority', async () =>
   expect((await result()).title).toBe('Result: writes stopped for 2.0 s')
 })
 
-test('wipes and broken rules stay in the result and the traces, long after they happened', async () => {
+test('wipes and broken properties stay in the result and the traces, long after they happened', async () => {
   const { player, timeline, all, write, damage, result } = await open()
   write()
   all('wipe', 'n5')
@@ -149,13 +149,13 @@ test('wipes and broken rules stay in the result and the traces, long after they 
   const rules = [...new Set(timeline.chronicle.violations.map(({ monitor }) => monitor))]
   const { title, lines } = await result()
   expect(title).toBe('Result: 1 acknowledged write is lost (x = 1)')
-  expect(lines).toContain(`The rules “${rules[0]}” and “${rules[1]}” are broken.`)
+  expect(lines).toContain(`The properties “${rules[0]}” and “${rules[1]}” are broken.`)
   expect(lines).toContain('Wiped disks: n1, n2, n3.')
   const events = traceOf(timeline, 0, timeline.moment.at)
   const diagram = mermaid(raft, ['n1'], events.slice(-9), new Map(), damage())
   const log = shiviz(raft, events, new Map(), damage())
   expect(diagram).toContain('Wiped disks: n1, n2, n3.')
-  for (const text of [diagram, log]) expect(text.match(/(?<=Rule “)[^”]+(?=” broken at)/g)).toEqual(rules)
+  for (const text of [diagram, log]) expect(text.match(/(?<=Property “)[^”]+(?=” broken at)/g)).toEqual(rules)
   timeline.seek(wipedAt - 1)
   expect(damageText(damage())).toBe('')
 })

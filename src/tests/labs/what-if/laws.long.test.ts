@@ -46,7 +46,7 @@ function expectAllWarnings(player: Player, outcome: RunOutcome): void {
   }
   const failed = timeline.witness.watched().filter(({ upshot }) => upshot?.held === false)
   for (const { monitor } of [...timeline.witness.violations, ...failed])
-    expect(bad.map(({ which }) => which).join(), 'the rules that Checks shows as broken').toContain(monitor)
+    expect(bad.map(({ which }) => which).join(), 'the properties that Checks shows as broken').toContain(monitor)
 }
 
 /** Law 3. */

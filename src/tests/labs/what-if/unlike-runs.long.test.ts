@@ -5,7 +5,7 @@ import type { Violation } from '../../../check/monitor.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { whatIfOf } from '../../../cli/what-if/library.ts'
 import { contrastOf } from '../../../features/what-if/verdict.ts'
-import { rules } from '../../../engine/outcome/common-results.ts'
+import { properties } from '../../../engine/outcome/common-results.ts'
 import { CASES } from './cases.testing.ts'
 import { played } from './twins.testing.ts'
 
@@ -27,8 +27,8 @@ it('tells a stale read from the same read at another instant, and from none', as
 })
 
 it('compares which rules break, in any order', () => {
-  const broken = (...names: string[]) => rules(names.map((monitor) => ({ monitor, at: 1, seq: 1 }) as Violation))
-  expect(contrastOf(broken('A'), broken('A', 'B'))?.sides[1].says).toBe('the rules “A” and “B” are broken')
+  const broken = (...names: string[]) => properties(names.map((monitor) => ({ monitor, at: 1, seq: 1 }) as Violation))
+  expect(contrastOf(broken('A'), broken('A', 'B'))?.sides[1].says).toBe('the properties “A” and “B” are broken')
   expect(contrastOf(broken('B', 'A'), broken('A', 'B', 'A'))).toBeUndefined()
 })
 

@@ -25,7 +25,7 @@ describe.each(all.flatMap(sandboxesOf))('Why? in $id', (sandbox) => {
   )
 })
 
-/** The first random run in which the mistake breaks a rule, at the moment when it does. */
+/** The first random run in which the mistake breaks a property, at the moment when it does. */
 async function runBrokenBy(lab: AnyLab, mistake: string): Promise<Timeline> {
   const hints = (await lab.hunt?.()) ?? {}
   for (let seed = 1; seed <= MOST_HUNTED; seed++) {
@@ -37,7 +37,7 @@ async function runBrokenBy(lab: AnyLab, mistake: string): Promise<Timeline> {
     timeline.seek(broken?.at ?? 0)
     if (timeline.chronicle.violations.length > 0) return timeline
   }
-  throw new Error(`no run breaks a rule with the mistake ${mistake}`)
+  throw new Error(`no run breaks a property with the mistake ${mistake}`)
 }
 
 const SHOW_MISTAKES = ['raft', 'gossip', 'ring', 'paxos', 'transactions', 'clocks', 'broadcast']

@@ -11,7 +11,7 @@ import '../picture.css'
 
 const RUNS = 1_000
 
-/** The lesson's run with the seeds 1 to 1,000: a dot for each, and a cross if it broke a rule. */
+/** The lesson's run with the seeds 1 to 1,000: a dot for each, and a cross if it broke a property. */
 export function RandomRuns() {
   const [{ dots, isBusy, problem }, setProgress] = useState(NOT_STARTED)
   useEffect(() => {
@@ -26,7 +26,7 @@ export function RandomRuns() {
   const failed = broke.filter(Boolean).length
   return (
     <div className="search-picture" aria-busy={isBusy}>
-      <Drawing label={`${broke.length} random runs, of which ${failed} broke a rule`}>
+      <Drawing label={`${broke.length} random runs, of which ${failed} broke a property`}>
         {(room) => (
           <>
             <text y={26}>
@@ -38,7 +38,7 @@ export function RandomRuns() {
             <text x={room.width} y={26} className="end">
               <tspan className="big tabular">{failed}</tspan>
               <tspan className="note" dx={7}>
-                broke a rule
+                broke a property
               </tspan>
             </text>
             <Dots {...{ room, broke }} />

@@ -54,9 +54,9 @@ function BeatStates({ words }: { words: string }) {
 
 function outcomeOf(result: SearchResult): string {
   const { verdict } = result
-  if (verdict.type === 'safe') return '✓ Every state was visited, and none breaks a rule'
+  if (verdict.type === 'safe') return '✓ Every state was visited, and none breaks a property'
   if (verdict.type !== 'broken') return verdictText(result).headline
-  return `✕ The red path breaks a rule in ${counted(verdict.trace.steps.length, 'step')}`
+  return `✕ The red path breaks a property in ${counted(verdict.trace.steps.length, 'step')}`
 }
 
 /** The start and the states that one step reaches, each with that step in words. */

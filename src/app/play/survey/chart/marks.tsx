@@ -94,7 +94,7 @@ export function Legend({ question, dots, compare }: { question: Question; compar
     missingWithCause: `${cause}, ${missing}`,
     missing,
     unstarted,
-    broken: 'broke a rule',
+    broken: 'broke a property',
     failure: failures.length > 1 ? 'with a failure' : failures[0]?.label,
     unserved: `${answers ? `${answers[0]}, but ` : ''}${failuresOf('unserved', 'requests')
       .map(({ label }) => label)

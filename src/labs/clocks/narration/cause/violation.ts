@@ -22,7 +22,7 @@ import { decidedAs, drawOverruled, drawPlan } from './plans.ts'
 import { drawExchange, drawUpdate } from './time.ts'
 
 /** The step at which a planted mistake has broken a rule. */
-export function drawBrokenRule(asked: Asked, event: Event<Clocks>): unknown {
+export function drawViolation(asked: Asked, event: Event<Clocks>): unknown {
   const { trace, sketch, violation } = asked
   const { monitor, nodes = [] } = violation ?? {}
   if (event.type === 'completed' && event.outcome.type === 'decided') {

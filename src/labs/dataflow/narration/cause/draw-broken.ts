@@ -1,4 +1,4 @@
-// Why a job has broken one of its rules.
+// Why a job has broken one of its properties.
 import { type Event, type Inquiry, isNote, type Trip, who } from '../../../../kit/index.ts'
 import { resultOf } from '../../protocol/batch/jobs.ts'
 import { fileName } from '../../protocol/batch/tasks.ts'

@@ -27,7 +27,7 @@ import {
 import { drawFailedProbe, ownPings } from './probe.ts'
 
 /** The step at which a planted mistake has broken a rule. */
-export function drawBrokenRule(
+export function drawViolation(
   asked: Asked,
   event: Event<Gossip>,
   { monitor, nodes }: NonNullable<Asked['violation']>,

@@ -35,7 +35,7 @@ import {
   votesIn,
 } from './scene.ts'
 
-/* Runs that break a rule of safety. Each is drawn only if the step that went wrong is found. */
+/* Runs that break a safety property. Each is drawn only if the step that went wrong is found. */
 
 export function drawBrokenPromise(scene: Scene, casts: Note<'casts'>): void {
   const steps = lowVote(scene, casts)

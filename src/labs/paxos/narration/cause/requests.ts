@@ -80,7 +80,7 @@ function drawHarm(scene: Scene, request: Requested<Paxos>): boolean {
   return learned !== undefined && drawFalseChoice(sceneAt(scene, learned), learned)
 }
 
-/** A request from its cause to its answer, its loss, or the present. `isWrong` is set if its answer broke a rule. */
+/** A request from its cause to its answer, its loss, or the present. `isWrong` is set if its answer broke a property. */
 export function drawRequest(now: Scene, request: Requested<Paxos>, isWrong = request.wrong !== null): void {
   const { sketch, trace } = now
   const { client, completed, wrong } = request

@@ -206,7 +206,7 @@ const DRAWINGS: Record<string, Draw> = {
   'One Change at a Time': drawOverlap,
 }
 
-/** A broken rule. The rules about answers are drawn as their request. */
+/** A broken property. The properties of answers are drawn as their request. */
 export function drawViolation(
   inquiry: Inquiry<Raft>,
   event: Event<Raft>,

@@ -52,7 +52,7 @@ function idle(cluster: Cluster, random: Random): void {
   cluster.run(toMs(cluster.sim.config.electionTimeoutMax) * (25 + random.int(10)))
 }
 
-it('random moves around forced recoveries break no rule, and the first loses what was listed', () => {
+it('random moves around forced recoveries break no property, and the first loses what was listed', () => {
   const seen = { lost: 0, expelled: 0, added: 0 }
   for (const seed of SEEDS) {
     const random = new Random(stream(seed, 'recovery'))

@@ -37,14 +37,14 @@ it('names the entry if one client has written the same value twice', async () =>
   expect((await why())?.question).toBe('Why is x = 5 (entry 4) erased?')
 })
 
-it('says that a broken rule compares with a server from before its wipe', async () => {
+it('says that a broken property compares with a server from before its wipe', async () => {
   const { ids, write, read, each, look, player } = await raftMoves(1)
   for (const value of ['1', '2']) write(ids.leader, value, 300)
   for (const fault of ['crash', 'wipe', 'restart'] as const) each(fault, Object.values(ids), 10)
   player.wait(1_000_000)
   read(ids.leader, 600)
   write(ids.leader, '3', 600)
-  expect(look().headline.text).toMatch(/^A rule is broken: .* before n\d was wiped \(.*\)\.$/)
+  expect(look().headline.text).toMatch(/^A property is broken: .* before n\d was wiped \(.*\)\.$/)
   const comparing = ['Election Safety', 'State Machine Safety', 'Equal Stores']
   const found = look().context.violations.filter(({ monitor }) => comparing.includes(monitor))
   expect(new Set(found.map(({ monitor }) => monitor))).toEqual(new Set(comparing))

@@ -25,7 +25,7 @@ export function moves({ change }: RingLabView, { n, mistakes }: RingConfig): Run
   const value = change.transfers.length
   const unit = n === 1 ? 'keys' : value === 1 ? 'copy' : 'copies'
   const amount = { title: 'Copies that move', value, unit, margin: 2 }
-  // The number of moved keys tells the reader more than the name of the rule that modulo breaks.
+  // The number of moved keys tells the reader more than the name of the property that modulo breaks.
   const weight = mistakes.moduloPlacement ? 95 : 26
   const start = `the servers must ${change.isRemoval ? 'restore' : 'move'}`
   const subject = change.isRemoval || change.parts[1] ? null : subjects.headline('change', { about: [change.server] })

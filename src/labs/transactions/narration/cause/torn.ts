@@ -111,7 +111,7 @@ function drawWrongAbort(order: Order, aborted: Note<'finished'>): boolean {
 export function drawTorn(order: Order): boolean {
   const { sketch, name } = order
   const endings = order.notes('finished')
-  // The broken rule names the service that has just ended and the first that differs. The headline goes by the counter.
+  // The broken property names the service that has just ended and the first that differs. The headline goes by the counter.
   const last = endings.find((one) => one === order.end)
   const ranked = last
     ? [last, ...endings]

@@ -39,7 +39,7 @@ function recentOrders({ trace }: Inquiry<Shop>, type: 'Vote' | 'Decision', id: P
 
 const MOST_RECENT = 8
 
-/** Returns whether it has found the step that broke the rule. */
+/** Returns whether it has found the step that broke the property. */
 function drawViolation(inquiry: Inquiry<Shop>, event: Event<Shop>, monitor: string): boolean {
   const { trace } = inquiry
   const at = (id: string) => orderAt(inquiry, id, event)

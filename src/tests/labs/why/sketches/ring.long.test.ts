@@ -85,14 +85,14 @@ describe.each(SEEDS)('Why? in the ring, with seed %i', (seed) => {
     }
   })
 
-  /** *Why?* beside the broken rule in *Checks*. */
+  /** *Why?* beside the broken property in *Checks*. */
   function whyOfReturn(student: Student) {
     const { violations } = student.wait(SETTLES).player.timeline.chronicle
     const broken = violations.find(({ monitor }) => monitor === 'The deleted stay deleted')
-    return whyOf(student, { type: 'event', seq: must(broken, 'a broken rule').seq })
+    return whyOf(student, { type: 'event', seq: must(broken, 'a broken property').seq })
   }
 
-  it('shows the delete, the copy that missed it and the value that comes back, for the broken rule', async () => {
+  it('shows the delete, the copy that missed it and the value that comes back, for the broken property', async () => {
     const student = (await copies()).mistake('noTombstones').cut('n3').ask('c1', 'delete').heal()
     const { arrows, marks } = await whyOfReturn(student)
     expect(arrows).toEqual(expect.arrayContaining(like(/^n1 > n3: delete/, /^n3 > n[12]: Rome, by anti-entropy/)))
