@@ -1,5 +1,5 @@
 import type { Gate, Monitor } from '../check/monitor.ts'
-import type { WitnessRule } from '../features/run/search-model.ts'
+import type { WitnessTest } from '../features/run/search-model.ts'
 import { type Event, EVENT_TYPES, eventCode, eventSet } from '../kernel/event.ts'
 import type { Observer } from '../kernel/execution.ts'
 import type { LabTypes, World } from '../kernel/types.ts'
@@ -21,11 +21,11 @@ export class Checks implements Observer<LabTypes> {
   /** The memories that are copies, as bits. */
   copied = 0
   readonly #gate: Gate<LabTypes> | null
-  readonly #witnesses: readonly WitnessRule[]
+  readonly #witnesses: readonly WitnessTest[]
   /** The indices of the monitors and witnesses for each type of event. */
   readonly #listeners: readonly Listeners[]
 
-  constructor(monitors: readonly Monitor<LabTypes>[], witnesses: readonly WitnessRule[]) {
+  constructor(monitors: readonly Monitor<LabTypes>[], witnesses: readonly WitnessTest[]) {
     this.monitors = monitors
     this.#witnesses = witnesses
     this.#gate = monitors.find(({ gate }) => gate !== undefined)?.gate ?? null

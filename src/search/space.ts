@@ -1,5 +1,5 @@
 import { type Micros, ms } from '../base/units.ts'
-import type { Bounds, Draw, StandIns, WitnessRule } from '../features/run/search-model.ts'
+import type { Bounds, Draw, StandIns, WitnessTest } from '../features/run/search-model.ts'
 import type { Command } from '../kernel/command.ts'
 import { USES } from '../kernel/env.ts'
 import { findTimer, type Machine } from '../kernel/machine.ts'
@@ -25,7 +25,7 @@ export interface Gap {
 export class Space {
   readonly root: State
   readonly keys: Keys
-  readonly witnesses: readonly WitnessRule[]
+  readonly witnesses: readonly WitnessTest[]
   /** What the last move has left unexplored, or null. */
   gap: Gap | null = null
   /** The assumptions of the moves so far, as sentences. */

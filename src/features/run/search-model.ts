@@ -52,7 +52,7 @@ export interface SearchModel<T extends LabTypes = LabTypes> {
   needsTime?(world: World<T>): boolean
   /** Replaces the servers for one search. */
   standIns?(): StandIns<T>
-  witnesses(config: T['config']): readonly WitnessRule<T>[]
+  witnesses(config: T['config']): readonly WitnessTest<T>[]
   /** Why this monitor cannot be checked, such as a time limit; otherwise null. */
   unchecked?(monitor: string, world: World<T>): string | null
   /** The patterns of predicates that depend on time or on the numbers of messages, which a goal cannot use. */
@@ -92,7 +92,7 @@ export class Unreadable extends Error {}
 export type SearchedRequest<T extends LabTypes> = Extract<Command<T>, { type: 'invoke' }>
 
 /** An event that a meaningful search should meet. */
-export interface WitnessRule<T extends LabTypes = LabTypes> {
+export interface WitnessTest<T extends LabTypes = LabTypes> {
   /** A clause: `a value is chosen`. */
   readonly says: string
   readonly on: readonly EventType[]

@@ -125,7 +125,7 @@ function Hashes({ search: { attempts }, box, goal }: { search: SearchView; box: 
         return (
           <g key={hash} data-wins={wins}>
             {wins && <Plate x={words.x} y={row.y} width={box.width - 18} height={line} fill="var(--green-soft)" />}
-            <Label {...row} text={`nonce ${nonce}`} x={left} anchor="start" color={color} className="tabular" />{' '}
+            <Label {...row} text={`nonce ${nonce}`} x={left} anchor="start" color={color} className="tabular" />
             <Label {...row} text={`${hash.slice(0, 10)}…`} x={right - 28} anchor="end" color={color} className="mono" />
             <Label {...row} text={wins ? '✓' : '✕'} x={right} anchor="end" color={color} />
           </g>

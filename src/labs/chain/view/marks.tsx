@@ -72,7 +72,7 @@ const MASK =
 
 /** A pickaxe for a node with hash power, and a mask for an attacker. They fit a `Machine` of this size. */
 export const Gear = ({ size, isMasked, isIdle }: { size: number; isMasked: boolean; isIdle?: boolean }) => (
-  <g transform={`scale(${size / 100})`} fill="light-dark(#2b2550, #6a5fd0)" pointerEvents="none" aria-hidden="true">
+  <g transform={`scale(${size / 100})`} className="chain-disguise" pointerEvents="none" aria-hidden="true">
     {!isIdle && <Stroke d="M40 16L52 -50" color="var(--scene-wood-shade)" width={6} />}
     {!isIdle && <path d="M33 -54Q54 -68 68 -44Q52 -57 33 -54z" {...BLADE} />}
     {isMasked && <path d={HAT} />}

@@ -1,16 +1,16 @@
-import { HANDLED, shownBy, type WitnessRule } from '../../../kit/index.ts'
+import { HANDLED, shownBy, type WitnessTest } from '../../../kit/index.ts'
 import { oneLeaderATerm, termLed } from '../checks/leaders.ts'
 import type { ExerciseName } from '../protocol/exercise-names.ts'
 import type { Workbench } from '../types.ts'
 
-const ANSWERED: WitnessRule<Workbench> = {
+const ANSWERED: WitnessTest<Workbench> = {
   says: 'a client is answered',
   needs: 'requests',
   isVital: true,
   on: ['completed'],
   happens: (event) => event.type === 'completed' && event.outcome.type === 'answered',
 }
-const READ: WitnessRule<Workbench> = {
+const READ: WitnessTest<Workbench> = {
   says: 'a read returns a written value',
   needs: 'requests',
   isVital: true,
@@ -23,28 +23,28 @@ const READ: WitnessRule<Workbench> = {
     return lists.some((list) => Array.isArray(list) && list.length > 0)
   },
 }
-const ELECTED: WitnessRule<Workbench> = {
+const ELECTED: WitnessTest<Workbench> = {
   says: 'a server leads',
   needs: 'timeouts',
   isVital: true,
   on: HANDLED,
   happens: (event, world) => 'process' in event && termLed(world, event.process) !== null,
 }
-const SUCCEEDED: WitnessRule<Workbench> = {
+const SUCCEEDED: WitnessTest<Workbench> = {
   says: 'a second server leads',
   needs: 'timeouts',
   isVital: true,
   on: HANDLED,
   happens: (_event, _world, shown) => (shownBy({ shown }, oneLeaderATerm) ?? 0) > 1,
 }
-const RESTARTED: WitnessRule<Workbench> = {
+const RESTARTED: WitnessTest<Workbench> = {
   says: 'a server restarts',
   needs: 'crashes',
   on: ['started'],
   happens: () => true,
 }
 
-export function witnessesOf(exercise: ExerciseName): WitnessRule<Workbench>[] {
+export function witnessesOf(exercise: ExerciseName): WitnessTest<Workbench>[] {
   if (exercise === 'leader') return [ELECTED, SUCCEEDED, RESTARTED]
   if (exercise === 'raft') return [ELECTED, ANSWERED, READ, SUCCEEDED, RESTARTED]
   return ['exactly-once', 'register', 'log'].includes(exercise) ? [ANSWERED, READ, RESTARTED] : [ANSWERED, RESTARTED]

@@ -212,7 +212,6 @@ function Hanging({
   const height = letterHeight(font, true) + (seal ? font * 0.9 : 0)
   return (
     <Mark id={id} label={`${eventText(event)}, ${fate}`} className="clocks-event" onPress={() => selectEvent(id)}>
-      {' '}
       <g transform={fate === 'lost' ? 'rotate(-7)' : undefined}>
         <rect className="clocks-hit" x={-width / 2 - 5} width={width + 10} height={height + 12} rx={10} />
         <Letter
@@ -231,14 +230,7 @@ function Hanging({
           </g>
         )}
       </g>
-      <rect
-        fill="var(--scene-wood)"
-        x={-font * 0.2}
-        y={-font * 0.65}
-        width={font * 0.4}
-        height={font * 1.1}
-        rx={3}
-      />{' '}
+      <rect fill="var(--scene-wood)" x={-font * 0.2} y={-font * 0.65} width={font * 0.4} height={font * 1.1} rx={3} />
     </Mark>
   )
 }

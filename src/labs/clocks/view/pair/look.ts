@@ -33,4 +33,4 @@ export const NARROW = {
 export type Look = typeof WIDE | typeof NARROW
 
 /** The colour of an arrow from one step to the next. */
-export const LINK = 'light-dark(#4a5368, #c3cad9)'
+export const LINK = 'var(--clocks-link)'

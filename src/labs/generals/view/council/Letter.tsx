@@ -95,7 +95,7 @@ export function Letter(props: LetterProps) {
         <g transform={`translate(${width / 2 - 2} ${height * 0.14}) rotate(-10)`}>
           <Plate text="a lie" width={54} rx={6} fill={RED} size={16} weight={700} color="#fff" />
         </g>
-      )}{' '}
+      )}
     </g>
   )
 }

@@ -16,4 +16,4 @@ export const hueOfOrder = (value: string | null): number | null =>
 
 /** A darker tone of the current colour, for cloth. */
 export const CAPE = 'color-mix(in srgb, currentColor 62%, #171b24)'
-export const CABLE = 'light-dark(#46536e, #8e9cb8)'
+export const CABLE = 'var(--scene-cable)'

@@ -73,6 +73,8 @@ export function Boat({ layout, isAnchored }: { layout: MonitorsLayout; isAnchore
   const depth = isAnchored ? (seabed - ground) / size : 68
   return (
     <g transform={`scale(${size})`}>
+      {/* Lines let the pointer through, so this takes the clicks on the rope and the anchor. */}
+      <rect x={-24} y={20} width={48} height={depth - 16} fill="transparent" />
       <Stroke d={`M0 20V${depth - 46}`} color={CABLE} width={3} dash="4 6" />
       <Stroke
         d={`M0 ${depth - 42}a5 5 0 1 1 .1 0V${depth}m-11 -32h22m-32 16q5 16 21 16t21 -16`}

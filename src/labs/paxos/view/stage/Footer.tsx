@@ -24,7 +24,6 @@ export function Footer(props: IslandProps & { bottom: number; showsMistakes: boo
   const warning = [`⚠\uFE0E Mistake: ${listOf(names)}`, `⚠\uFE0E ${names.length} mistakes`]
   return (
     <>
-      {' '}
       <rect y={height} width={width} height={bottom - height} fill="var(--stone)" />
       {style.petitionIn === 'footer' && view.mode !== 'keys' && petition !== null && (
         <Label {...place} y={height + FOOTER / 2} text={lineOf(petition)} color={petition.color} />

@@ -82,7 +82,7 @@ function OnlyServer(props: ClusterProps & { layout: ClusterLayout; pair: PairLay
   const { view, world, replay, isEdited, layout, pair, server } = props
   const { id, status } = server
   const talk = useTalk(view, hasFailed(props))
-  const { exchange, speech } = (!isEdited && talk) || {}
+  const { exchange, speech } = talk === null || isEdited ? {} : talk
   const isExample = isExampleIn(props)
   const names = isExample
     ? { server: 'Example server', plate: 'example' }

@@ -23,8 +23,8 @@ export function useTalk(view: WorkbenchView, isWrong: boolean): { speech: Speech
       return last ? answerWords(last, view, isWrong) : null
     },
   }
-  // An id stays given out after a crash.
-  const { speechOf, speakerOf } = useSpeeches(wording, { isLasting: view.exercise === 'unique-ids' })
+  // The lanes show the latest exchange, so it stays after a fault.
+  const { speechOf, speakerOf } = useSpeeches(wording, { isLasting: true })
   const speaker = speakerOf(view.clients)
   const speech = speaker && speechOf(speaker)
   const exchange = speaker?.exchanges.at(-1)
