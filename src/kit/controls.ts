@@ -81,6 +81,18 @@ export const configures = (config: object): Effect => ({ commands: [{ type: 'con
 /** The effect of playing the same actions again under other settings. */
 export const replays = (config: object): Effect => ({ begin: { config, replay: true } })
 
+/** What begins the control of a deciding setting. It stands on the stage instead of in the dock. */
+export const deciding = <const Type extends Control['type']>(type: Type, id: string, label: string) => ({
+  type,
+  setting: true,
+  id,
+  label,
+})
+
+/** One option for each value that has a label. */
+export const labelledOptions = (labels: Record<string, string>, effectOf: (value: string) => Effect): ChoiceOption[] =>
+  Object.entries(labels).map(([value, label]) => ({ value, label, ...effectOf(value) }))
+
 /** One option for each process. */
 export const processOptions = <P extends { id: ProcessId }>(
   processes: readonly P[],
@@ -90,6 +102,16 @@ export const processOptions = <P extends { id: ProcessId }>(
 /** The options of a stepper or a slider over whole numbers. */
 export const numberOptions = (min: number, max: number, effectOf: (value: number) => Effect): ChoiceOption[] =>
   wholeNumbers(min, max).map((value) => ({ value: `${value}`, label: `${value}`, ...effectOf(value) }))
+
+/** The value and the options of a choice among some usual numbers. The present one joins them, in order. */
+export function numberChoice(
+  usual: readonly number[],
+  now: number,
+  optionOf: (value: number) => Omit<ChoiceOption, 'value'>,
+) {
+  const numbers = [...new Set([...usual, now])].toSorted((a, b) => a - b)
+  return { value: `${now}`, options: numbers.map((value) => ({ value: `${value}`, ...optionOf(value) })) }
+}
 
 /** The value after this one has been written: the next number, or the same text. */
 export const nextValue = (value: string): string => (/^\d+$/.test(value) ? String(BigInt(value) + 1n) : value)

@@ -3,6 +3,7 @@ import {
   type Control,
   type ControlContext,
   type Controls,
+  deciding,
   numberOptions,
   processOptions,
 } from '../../../kit/index.ts'
@@ -16,11 +17,8 @@ import type { BankView, BroadcastView, ChatView } from './view-types.ts'
 export const controls = (view: BroadcastView, context: ControlContext): Controls => [
   ...(view.topic === 'order' ? chatControls(view, context) : bankControls(view, context)),
   context.mayBegin && {
-    type: 'stepper',
-    id: 'servers',
-    label: 'Servers',
+    ...deciding('stepper', 'servers', 'Servers'),
     short: 'Servers',
-    setting: true,
     value: `${view.servers.length}`,
     options: numberOptions(2, MOST_SERVERS, (servers) => ({ begin: { servers } })),
   },
@@ -97,11 +95,8 @@ function bankControls(view: BankView, context: ControlContext): Controls {
     },
     payControl(view, context),
     {
-      type: 'switch',
-      id: 'record-links',
-      label: 'Record links',
+      ...deciding('switch', 'record-links', 'Record links'),
       title: 'Record the payments that arrive on a link before its marker',
-      setting: true,
       on: !mistakes.balancesOnly,
       ...replayWith({ mistakes: { ...mistakes, balancesOnly: !mistakes.balancesOnly } }, context),
     },

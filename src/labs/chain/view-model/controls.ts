@@ -6,7 +6,9 @@ import {
   type ControlContext,
   type Controls,
   crashButton,
+  deciding,
   type Effect,
+  numberChoice,
   numberOptions,
 } from '../../../kit/index.ts'
 import { attackWith, MERCHANT } from '../protocol/config.ts'
@@ -22,10 +24,7 @@ export const controls = (view: ChainView, context: ControlContext): Controls => 
 ]
 
 const sizeStepper = ({ nodes: { length } }: ChainView): ChoiceControl => ({
-  type: 'stepper',
-  setting: true,
-  id: 'servers',
-  label: 'Nodes',
+  ...deciding('stepper', 'servers', 'Nodes'),
   value: `${length}`,
   options: numberOptions(Math.min(3, length), Math.max(12, length), (servers) => ({
     begin: { servers, config: { powers: '' } },
@@ -109,23 +108,15 @@ function attacks(view: ChainView, context: ControlContext): Controls {
   ]
 }
 
-/** The usual stops of a slider, and the value that it has. */
-const stops = (usual: readonly number[], now: number): number[] =>
-  [...new Set([...usual, now])].toSorted((a, b) => a - b)
-
 function powerSlider({ nodes, config }: ChainView, id: string, change: (config: object) => Effect): ChoiceControl {
   const now = Math.round(100 * (nodes.find((node) => node.id === id)?.share ?? 0))
   const ids = nodes.map((node) => node.id)
   return {
-    type: 'slider',
-    setting: true,
-    id: 'power',
-    label: `Hash power of ${id}`,
+    ...deciding('slider', 'power', `Hash power of ${id}`),
     short: `${id}’s power`,
-    value: `${now}`,
-    options: stops(POWERS, now).map((percent) => {
+    ...numberChoice(POWERS, now, (percent) => {
       const powers = withPower(config, ids, id, percent)
-      return { value: `${percent}`, label: `${percent}\u00A0%`, disabled: powerProblem(powers), ...change(powers) }
+      return { label: `${percent}\u00A0%`, disabled: powerProblem(powers), ...change(powers) }
     }),
   }
 }

@@ -6,12 +6,16 @@ import {
   type Control,
   type ControlContext,
   type Controls,
+  deciding,
   type Effect,
   formatDuration,
+  labelledOptions,
   type Micros,
   ms,
+  numberChoice,
   numberOptions,
   processOptions,
+  replays,
   seconds,
   who,
   type WorldView,
@@ -51,11 +55,8 @@ export function controls(view: ClocksView, context: ControlContext): Controls {
 }
 
 const sizeControl = ({ friends, dial }: ClocksView): Control => ({
-  type: 'stepper',
-  id: 'servers',
-  label: 'Friends',
+  ...deciding('stepper', 'servers', 'Friends'),
   short: 'Friends',
-  setting: true,
   value: `${friends.length}`,
   options: numberOptions(Math.min(2, friends.length), FRIENDS.length, (servers) => ({
     begin: { servers, commands: dial.isSlow ? promptClients(servers) : [] },
@@ -73,18 +74,11 @@ function skewSlider({ id, offset, ahead }: Owner, dial: Dial): Control {
   const values = [-3, -2, -1, 0, 1, 2, 3].map((step) => step * size)
   const now = Math.round(ahead / unit) || 0
   return {
-    type: 'slider',
-    setting: true,
-    id: 'skew',
-    label: `${who(id, capitalize(id))}’s clock`,
-    value: `${now}`,
-    options: [...new Set([...values, now])]
-      .toSorted((a, b) => a - b)
-      .map((value) => ({
-        value: `${value}`,
-        label: value === 0 ? 'right' : `${value > 0 ? '+' : '−'}${Math.abs(value)} ${name}`,
-        commands: [setClock(id, offset + value * unit - ahead)],
-      })),
+    ...deciding('slider', 'skew', `${who(id, capitalize(id))}’s clock`),
+    ...numberChoice(values, now, (value) => ({
+      label: value === 0 ? 'right' : `${value > 0 ? '+' : '−'}${Math.abs(value)} ${name}`,
+      commands: [setClock(id, offset + value * unit - ahead)],
+    })),
   }
 }
 
@@ -93,10 +87,7 @@ const usualTrip = ({ network: { latency } }: ControlContext['world']): Micros =>
 
 /** How long the next request takes, in thirds of the time that its reply takes. */
 const tripSlider = ({ world, inputs }: ControlContext): Control => ({
-  type: 'slider',
-  setting: true,
-  id: 'trip',
-  label: 'Next request',
+  ...deciding('slider', 'trip', 'Next request'),
   title: `How long the next request takes. The reply takes ${formatDuration(usualTrip(world))}.`,
   value: inputs['trip'] ?? '3',
   options: [1, 2, 3, 4, 5, 6, 7].map((thirds) => ({
@@ -119,7 +110,7 @@ function clockSwitch(
   const clocks = CLOCKS.filter((clock) => clock !== 'hybrid' || !hidesHybrid)
   if (!isLastWrite(config)) {
     const options = clocks.map((clock) => ({ value: clock, label: CLOCK_NAMES[clock], inputs: { clock, askedIn } }))
-    return { type: 'segments', setting: true, id: 'clock', label: 'Clock', value, options }
+    return { ...deciding('segments', 'clock', 'Clock'), value, options }
   }
   const options = clocks.flatMap((stamp): ChoiceControl['options'] => {
     const option = { value: stamp, label: CLOCK_NAMES[stamp] }
@@ -129,16 +120,7 @@ function clockSwitch(
       ? []
       : [{ ...option, disabled: 'vectors do not order concurrent plans, so they cannot pick a winner' }]
   })
-  return (
-    mayBegin && {
-      type: 'segments',
-      setting: true,
-      id: 'stamp',
-      label: 'Clock that picks the winner',
-      value: config.stamp,
-      options,
-    }
-  )
+  return mayBegin && { ...deciding('segments', 'stamp', 'Clock that picks the winner'), value: config.stamp, options }
 }
 
 const nameOf = ({ id }: { id: string }): string => capitalize(id)
@@ -207,20 +189,12 @@ function requests(view: ClocksView, { world, inputs }: ControlContext): Controls
 
 /** Repeats the run under the other rule. The clock that is shown goes on to pick the winner, if it can. */
 const keepChoice = ({ keep }: ClocksConfig, shown: ClockName): Control => ({
-  type: 'select',
-  setting: true,
-  id: 'keep',
-  label: 'On conflict',
+  ...deciding('select', 'keep', 'On conflict'),
   short: 'On conflict',
   value: keep,
-  options: Object.entries({ siblings: 'Keep both', lastWrite: 'Last write wins' }).map(([value, label]) => ({
-    value,
-    label,
-    begin: {
-      config: { keep: value, ...(keep === 'siblings' && { shown, ...(shown !== 'vector' && { stamp: shown }) }) },
-      replay: true,
-    },
-  })),
+  options: labelledOptions({ siblings: 'Keep both', lastWrite: 'Last write wins' }, (value) =>
+    replays({ keep: value, ...(keep === 'siblings' && { shown, ...(shown !== 'vector' && { stamp: shown }) }) }),
+  ),
 })
 
 function setAClock(owners: readonly Owner[], dial: Dial, { inputs }: ControlContext): ButtonControl {

@@ -2,12 +2,13 @@ import {
   acts,
   asks,
   castName,
-  type ChoiceControl,
   type Control,
   type ControlContext,
   type Controls,
+  deciding,
   type Effect,
   numberOptions,
+  replays,
 } from '../../../kit/index.ts'
 import { ownerOf } from '../narration/words.ts'
 import { type CrdtConfig, DEFAULT_CONFIG } from '../protocol/config.ts'
@@ -43,11 +44,8 @@ export function controls(view: CrdtView, { selected, inputs }: ControlContext): 
       inputs: { ids: showsIds ? 'off' : 'on' },
     },
     {
-      type: 'stepper',
-      id: 'devices',
-      label: 'Laptops',
+      ...deciding('stepper', 'devices', 'Laptops'),
       short: 'Laptops',
-      setting: true,
       value: `${devices.length}`,
       options: numberOptions(2, MAX_DEVICES, (servers) => ({
         // A further laptop keeps what has been typed.
@@ -96,12 +94,12 @@ export const RULES: Record<CrdtView['data'], { label: string; rules: readonly Ru
 function ruleChoice({ data, mistakes }: CrdtView): Control {
   const { label, rules } = RULES[data]
   const [value = ''] = rules.find(([, , mistake]) => mistake && mistakes[mistake]) ?? rules[0] ?? []
-  const options: ChoiceControl['options'] = rules.map(([option, words, mistake]) => ({
+  const options = rules.map(([option, words, mistake]) => ({
     value: option,
     label: words,
-    begin: { config: { mistakes: { ...DEFAULT_CONFIG.mistakes, ...(mistake && { [mistake]: true }) } }, replay: true },
+    ...replays({ mistakes: { ...DEFAULT_CONFIG.mistakes, ...(mistake && { [mistake]: true }) } }),
   }))
-  return { type: 'segments', id: 'rule', label, short: label, setting: true, value, options }
+  return { ...deciding('segments', 'rule', label), short: label, value, options }
 }
 
 const PHRASES = [' at noon', ' with cake', ' by the lake', ' for all', ' if it is dry']

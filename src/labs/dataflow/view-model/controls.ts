@@ -6,6 +6,7 @@ import {
   type ControlContext,
   type Controls,
   crashButton,
+  deciding,
   restartButton,
   type WorldView,
 } from '../../../kit/index.ts'
@@ -27,7 +28,8 @@ function mapreduce(view: FlowView): Controls {
     { ...runJob(view, 'collect', 'Count again'), short: 'Count' },
     crash(view),
     {
-      ...setting('slow', `Slow ${SUGGESTED}`, isSlow),
+      ...deciding('switch', 'slow', `Slow ${SUGGESTED}`),
+      on: isSlow,
       disabled: statusOf(view) === 'up' ? null : `${SUGGESTED} is ${statusOf(view)}`,
       ...acts(SUGGESTED, { type: 'throttle', factor: isSlow ? 1 : 10 }),
     },
@@ -55,21 +57,14 @@ function lambda(view: FlowView, context: ControlContext): Controls {
     { ...runJob(view, 'collect', 'Run the batch'), short: 'Batch', primary: view.lambda.error !== 0 && !keepCapitals },
     { ...dropOrReplay(view, context), place: 'more' },
     {
-      ...setting(keepCapitals ? 'fix-bug' : 'deploy-bug', 'Buggy code', keepCapitals),
+      ...deciding('switch', keepCapitals ? 'fix-bug' : 'deploy-bug', 'Buggy code'),
+      on: keepCapitals,
       ...configures({ keepCapitals: !keepCapitals }),
     },
   ]
 }
 
 export const find = (word: string) => asks('c1', { type: 'find', word })
-
-const setting = (id: string, label: string, on: boolean): ButtonControl => ({
-  type: 'switch',
-  setting: true,
-  id,
-  label,
-  on,
-})
 
 const runJob = ({ job, machines }: FlowView, program: Program, label: string): ButtonControl => ({
   id: program,

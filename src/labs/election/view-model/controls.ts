@@ -5,6 +5,7 @@ import {
   type ControlContext,
   type Controls,
   crashButton,
+  deciding,
   must,
   numberOptions,
   type ProcessId,
@@ -80,11 +81,8 @@ export function writeButton({ servers }: ElectionView, via: ProcessId): ButtonCo
 }
 
 const sizeControl = (view: ElectionView): ChoiceControl => ({
-  type: 'stepper',
-  id: 'servers',
-  label: 'Servers',
+  ...deciding('stepper', 'servers', 'Servers'),
   short: 'n',
-  setting: true,
   value: String(view.servers.length),
   options: numberOptions(2, MOST_SERVERS, (servers) => ({
     begin: { servers, config: { ringIds: '' }, commands: opening(view) },
@@ -92,10 +90,7 @@ const sizeControl = (view: ElectionView): ChoiceControl => ({
 })
 
 const lockControl = (view: ElectionView): ChoiceControl => ({
-  type: 'select',
-  id: 'lock',
-  label: 'Lock',
-  setting: true,
+  ...deciding('select', 'lock', 'Lock'),
   value: view.algorithm,
   options: LOCKS.map((value) => ({
     value,

@@ -3,6 +3,8 @@ import {
   castName,
   chosenClient,
   crashButton,
+  deciding,
+  labelledOptions,
   nextValue,
   requestControls,
   type ChoiceControl,
@@ -64,11 +66,7 @@ function armies(
   { mayBegin, world }: ControlContext,
 ): Controls {
   const runner = world.flights.findLast(({ from, to }) => from !== 'c1' && to !== 'c1')
-  const enemies = Object.entries(ENEMIES).map(([value, label]) => ({
-    value,
-    label,
-    ...rerun(view, { config: { capture: value } }),
-  }))
+  const enemies = labelledOptions(ENEMIES, (value) => rerun(view, { config: { capture: value } }))
   const options: Controls = [
     stepper(view, 'spare', 'May be missing', spare, [0, 8]),
     {
@@ -101,15 +99,7 @@ function armies(
     },
     mayBegin && slider(view, 'words', 'Messages', words, [1, 8]),
     mayBegin && slider(view, 'copies', 'Copies', copies, [1, 8]),
-    mayBegin && {
-      type: 'select',
-      setting: true,
-      id: 'capture',
-      label: 'Enemy',
-      short: 'Enemy',
-      value: capture,
-      options: enemies,
-    },
+    mayBegin && { ...deciding('select', 'capture', 'Enemy'), short: 'Enemy', value: capture, options: enemies },
   ]
 }
 
@@ -185,10 +175,7 @@ function council(view: GeneralsView, { traitors, order }: GeneralsConfig, { mayB
       setting: true,
     },
     mayBegin && {
-      type: 'switch',
-      setting: true,
-      id: 'signatures',
-      label: 'Signatures',
+      ...deciding('switch', 'signatures', 'Signatures'),
       on: isSigned,
       ...rerun(view, { config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals }),
     },

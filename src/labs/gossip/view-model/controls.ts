@@ -2,6 +2,8 @@ import {
   acts,
   castName,
   chosenClient,
+  deciding,
+  numberChoice,
   requestControls,
   type Control,
   type ControlContext,
@@ -23,6 +25,7 @@ import { countText, secondsText } from './words.ts'
 import { hasLifeguard, lifeguard } from '../scripting/presets.ts'
 
 const SIZES = [6, 12, 15, 30, 60, 100, 300, 500, 1000]
+const LARGE_SIZES = SIZES.filter((n) => n > FEW)
 
 /** Faults hit the selected server. */
 export function controls(view: GossipView, context: ControlContext): Controls {
@@ -112,55 +115,35 @@ function addButton(view: GossipView, context: ControlContext): Control {
   }
 }
 
-const MENU = { type: 'menu', setting: true } as const
-
-/** The usual values and the present one, in order. */
-const including = (values: readonly number[], value: number): number[] =>
-  [...new Set([...values, value])].toSorted((a, b) => a - b)
-
 const MULTIPLIERS = [1, 2, 4, 8, 12, 20, 30, 60]
 
 const timeoutMenu = ({ settings }: GossipView, { suspicionMult }: GossipConfig): Control => ({
-  ...MENU,
-  id: 'timeout',
-  label: 'Suspicion timeout',
+  ...deciding('menu', 'timeout', 'Suspicion timeout'),
   title: 'The least time that a suspect has to refute. It applies from the next suspicion on.',
-  value: `${suspicionMult}`,
-  options: including(MULTIPLIERS, suspicionMult).map((mult) => ({
-    value: `${mult}`,
+  ...numberChoice(MULTIPLIERS, suspicionMult, (mult) => ({
     label: `Timeout ${secondsText((settings.patience[0] / suspicionMult) * mult)}`,
     ...configures({ suspicionMult: mult }),
   })),
 })
 
 const helpersStepper = ({ settings, servers }: GossipView): Control => ({
-  type: 'stepper',
-  setting: true,
-  id: 'helpers',
-  label: 'Helpers',
+  ...deciding('stepper', 'helpers', 'Helpers'),
   value: `${settings.helpers}`,
   options: numberOptions(0, servers.length - 2, (indirectChecks) => configures({ indirectChecks })),
 })
 
 const lifeguardSwitch = (config: GossipConfig): Control => ({
-  type: 'switch',
-  setting: true,
-  id: 'lifeguard',
-  label: 'Lifeguard',
+  ...deciding('switch', 'lifeguard', 'Lifeguard'),
   title: 'A server that misses many acks doubts itself, and a suspicion that nobody confirms lasts longer.',
   on: hasLifeguard(config),
   ...configures(lifeguard(!hasLifeguard(config))),
 })
 
 const lossMenu = (loss: number, { lossyLinks }: GossipView): Control => ({
-  ...MENU,
-  id: 'loss',
-  label: 'Message loss',
-  value: `${Math.round(loss * 100)}`,
-  options: including([0, 10, 20, 30, 50, 70, 90], Math.round(loss * 100)).map((share) => ({
-    value: `${share}`,
+  ...deciding('menu', 'loss', 'Message loss'),
+  ...numberChoice([0, 10, 20, 30, 50, 70, 90], Math.round(loss * 100), (share) => ({
     label: `${lossyLinks.length > 0 ? 'Others' : 'Loss'} ${share}%`,
-    commands: [{ type: 'network' as const, settings: { loss: share / 100 } }],
+    commands: [{ type: 'network', settings: { loss: share / 100 } }],
   })),
 })
 
@@ -171,18 +154,8 @@ function ownNews({ rumours }: GossipView, { inputs }: ControlContext): string {
 }
 
 const sizeMenu = (servers: number, news: string): Control => ({
-  ...MENU,
-  id: 'size',
-  label: 'Start again with',
-  value: `${servers}`,
-  options: including(
-    SIZES.filter((n) => n > FEW),
-    servers,
-  ).map((n) => ({
-    value: `${n}`,
-    label: `${countText(n)} servers`,
-    ...withSize(n, news),
-  })),
+  ...deciding('menu', 'size', 'Start again with'),
+  ...numberChoice(LARGE_SIZES, servers, (n) => ({ label: `${countText(n)} servers`, ...withSize(n, news) })),
 })
 
 function sizeButton(servers: number, news: string): Control {

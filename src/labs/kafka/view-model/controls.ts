@@ -7,8 +7,12 @@ import {
   type ControlContext,
   type Controls,
   crashButton,
+  deciding,
   type Inputs,
+  labelledOptions,
   numberOptions,
+  pairsAcross,
+  replays,
   restartButton,
 } from '../../../kit/index.ts'
 import { ACKS, type KafkaConfig } from '../protocol/config.ts'
@@ -29,12 +33,7 @@ function copies(view: KafkaView, { world, inputs }: ControlContext): Controls {
   const down = brokers.find(({ status }) => status === 'down')
   const { acks, minInsync } = world.config as KafkaConfig
   const links = partition.replicas.flatMap(({ broker }) =>
-    leader === undefined || broker === leader.id
-      ? []
-      : [
-          { from: leader.id, to: broker },
-          { from: broker, to: leader.id },
-        ],
+    leader === undefined || broker === leader.id ? [] : pairsAcross([[leader.id], [broker]]),
   )
   const isCut = world.cuts.length > 0
   return [
@@ -51,24 +50,19 @@ function copies(view: KafkaView, { world, inputs }: ControlContext): Controls {
     { ...crashButton(leader?.id ?? '', 'Crash leader'), disabled: leader ? null : 'No leader is running' },
     down && restartButton(down.id, `Restart ${nameOf(down.id)}`),
     {
-      type: 'select',
-      id: 'acks',
-      label: 'The producer waits for',
+      ...deciding('select', 'acks', 'The producer waits for'),
       title: 'The ack waits for nobody (0), for the leader (1), or for every in-sync replica (all)',
-      setting: true,
       value: acks,
       options: ACKS.toSorted().map((value) => ({ value, label: `acks=${value}`, ...configures({ acks: value }) })),
     },
     {
-      type: 'select',
-      id: 'min-insync',
-      label: 'min.insync.replicas',
+      ...deciding('select', 'min-insync', 'min.insync.replicas'),
       title: 'With fewer replicas in sync, writes with acks=all are refused',
-      setting: true,
       value: String(minInsync),
-      options: numberOptions(1, Math.max(minInsync, partition.replicas.length), (n) =>
-        configures({ minInsync: n }),
-      ).map((option) => ({ ...option, label: `min.insync=${option.value}` })),
+      options: numberOptions(1, Math.max(minInsync, partition.replicas.length), (n) => ({
+        ...configures({ minInsync: n }),
+        label: `min.insync=${n}`,
+      })),
     },
   ]
 }
@@ -78,7 +72,6 @@ function group(view: KafkaView, { world, inputs, mayBegin }: ControlContext): Co
   const running = view.consumers.filter(({ status }) => status === 'up')
   const newcomer = running.find(({ state }) => state === 'outside')
   const member = running.findLast(({ state }) => state !== 'outside')
-  const protocols = Object.entries({ classic: 'Eager', consumer: 'Incremental' })
   const isQuiet = world.workload === null
   return [
     isQuiet && (config.workTime > 0 ? sendBatch(view) : send(view, inputs)),
@@ -106,13 +99,10 @@ function group(view: KafkaView, { world, inputs, mayBegin }: ControlContext): Co
     consumerFault(view),
     commitSetting(config, mayBegin),
     mayBegin && {
-      type: 'select',
-      id: 'rebalance',
-      label: 'Rebalance protocol',
+      ...deciding('select', 'rebalance', 'Rebalance protocol'),
       title: 'An eager rebalance pauses all partitions; an incremental one pauses only those that move',
-      setting: true,
       value: config.group,
-      options: protocols.map(([value, label]) => ({ value, label, begin: { config: { group: value }, replay: true } })),
+      options: labelledOptions({ classic: 'Eager', consumer: 'Incremental' }, (value) => replays({ group: value })),
     },
   ]
 }
@@ -138,16 +128,11 @@ const COMMITS = {
 /** Transactions cannot be switched on during a run. */
 function commitSetting({ saves, transactions: isPossible }: KafkaConfig, mayBegin: boolean): ChoiceControl {
   const exactlyOnce = { saves: 'transaction', transactions: true, isolation: 'read_committed' }
-  const options = Object.entries(COMMITS).map(([value, label]) =>
-    value === 'transaction' && !isPossible
-      ? { value, label, begin: { config: exactlyOnce, replay: true } }
-      : { value, label, ...configures({ saves: value }) },
+  const options = labelledOptions(COMMITS, (value) =>
+    value === 'transaction' && !isPossible ? replays(exactlyOnce) : configures({ saves: value }),
   )
   return {
-    type: 'select',
-    id: 'commit-offset',
-    label: 'When a consumer commits its offset',
-    setting: true,
+    ...deciding('select', 'commit-offset', 'When a consumer commits its offset'),
     value: saves,
     options: options.filter((option) => mayBegin || !('begin' in option)),
   }
@@ -190,15 +175,12 @@ function transactions(view: KafkaView, { world, inputs, mayBegin }: ControlConte
     { ...ask('abort', 'Abort'), disabled: isOpen ? null : 'No transaction is open' },
     { ...send(view, inputs), label: 'Send', title: `Sends “${nextRecord(view).value}”` },
     mayBegin && {
-      type: 'select',
-      id: 'isolation',
-      label: 'The consumer’s isolation level',
-      setting: true,
+      ...deciding('select', 'isolation', 'The consumer’s isolation level'),
       value: (world.config as KafkaConfig).isolation,
       options: ['read_uncommitted', 'read_committed'].map((value) => ({
         value,
         label: value,
-        begin: { config: { isolation: value }, replay: true },
+        ...replays({ isolation: value }),
       })),
     },
   ]

@@ -6,6 +6,7 @@ import {
   type ControlContext,
   type Controls,
   crashButton,
+  deciding,
   type Inputs,
   type LabTypes,
   type ProcessId,
@@ -47,10 +48,7 @@ export function controls(view: PaxosView, context: ControlContext): Controls {
         'Without Paxos, a claim is a plain write that checks nothing',
       ),
     mode === 'value' && {
-      type: 'switch',
-      setting: true,
-      id: 'table',
-      label: 'Acceptor table',
+      ...deciding('switch', 'table', 'Acceptor table'),
       short: 'Table',
       title: 'Shows each acceptor’s promised ballot and accepted proposal, and how it compares each request',
       on: showsTable,
@@ -68,15 +66,7 @@ function rule(
   title: string,
 ): ButtonControl {
   const on = !mistakes[mistake]
-  return {
-    type: 'switch',
-    setting: true,
-    id,
-    label,
-    title,
-    on,
-    ...configures({ mistakes: { ...mistakes, [mistake]: on } }),
-  }
+  return { ...deciding('switch', id, label), title, on, ...configures({ mistakes: { ...mistakes, [mistake]: on } }) }
 }
 
 /** The leader or the latest proposer. */

@@ -1,5 +1,6 @@
 import {
   type ChoiceControl,
+  deciding,
   hasSites,
   newServer,
   newServersSide,
@@ -29,10 +30,7 @@ export function sizeControl(view: RaftView, world: WorldView): ChoiceControl {
   const { length } = clusterOf(view)
   const option = (size: number, change: Change) => ({ value: `${size}`, label: `${size} servers`, ...change })
   return {
-    type: 'stepper',
-    id: 'servers',
-    label: 'Servers',
-    setting: true,
+    ...deciding('stepper', 'servers', 'Servers'),
     value: `${length}`,
     options: [
       ...(length > 1 ? [option(length - 1, removeServer(view, world))] : []),

@@ -3,10 +3,13 @@ import {
   type Control,
   type ControlContext,
   type Controls,
+  deciding,
   type Effect,
   hasSites,
+  labelledOptions,
   type Micros,
   ms,
+  numberChoice,
   numberOptions,
 } from '../../../kit/index.ts'
 import { hasLevel, watchesSilence, type RingConfig } from '../protocol/config.ts'
@@ -58,16 +61,9 @@ export function settingControls(view: RingLabView, context: ControlContext): Con
       commands: [{ type: 'workload', workload: world.workload ? null : RUSH }],
     },
     (isShards || !isRing) && {
-      type: 'segments',
-      id: 'layout',
-      label: 'Layout',
-      setting: true,
+      ...deciding('segments', 'layout', 'Layout'),
       value: view.layout,
-      options: Object.entries(LAYOUTS).map(([value, label]) => ({
-        value,
-        label,
-        ...replayWith({ layout: value, ...(value === 'ring' && HASHED) }, at),
-      })),
+      options: labelledOptions(LAYOUTS, (layout) => replayWith({ layout, ...(layout === 'ring' && HASHED) }, at)),
     },
     mistakes.moduloPlacement && {
       id: 'use-ring',
@@ -120,11 +116,8 @@ function quorumChoices({ n, r, w, servers }: RingLabView, config: RingConfig): C
   const most = Math.min(9, Math.max(n, servers.filter(({ member }) => member !== 'left').length))
   return [
     {
-      type: 'stepper',
-      id: 'n',
-      label: 'Copies',
+      ...deciding('stepper', 'n', 'Copies'),
       title: `N: the copies of each key${streamCopies ? '. It also sets W and R to a majority' : ''}`,
-      setting: true,
       value: `${n}`,
       options: numberOptions(1, most, (to) => ({ ...configures(withCopies(to)), label: `N ${to}` })),
     },
@@ -142,10 +135,7 @@ function quorumChoice(id: Use, title: string, config: RingConfig): Control {
       ? new Set([...LEVELS.filter((level) => copies || watchesSilence(config) || !isBySite(level)), value])
       : Array.from({ length: n }, (_, i) => i + 1)
   return {
-    type: 'select',
-    id,
-    label: `${name}: ${title}`,
-    setting: true,
+    ...deciding('select', id, `${name}: ${title}`),
     value: `${value}`,
     disabled: n === 1 && !copies ? 'W and R apply from two copies on.' : null,
     options: [...values].map((to) => ({ value: `${to}`, label: `${name} ${to}`, ...configures({ [id]: to }) })),
@@ -217,16 +207,13 @@ function placement(view: RingLabView, context: ControlContext): Controls {
   const withTokens = canRestock ? restocker(view, context) : replay
   return [
     view.circle !== null && {
-      type: 'slider',
-      id: 'tokens',
-      label: 'Virtual nodes',
+      ...deciding('slider', 'tokens', 'Virtual nodes'),
       title: 'The positions of each server on the ring',
-      setting: true,
       disabled,
-      value: `${tokens}`,
-      options: [...new Set([1, 4, 16, 64, 256, 500, tokens])]
-        .toSorted((a, b) => a - b)
-        .map((to) => ({ value: `${to}`, label: (to === tokens && givenTokens(view)) || `${to}`, ...withTokens(to) })),
+      ...numberChoice([1, 4, 16, 64, 256, 500], tokens, (to) => ({
+        label: (to === tokens && givenTokens(view)) || `${to}`,
+        ...withTokens(to),
+      })),
     },
     view.circle !== null && {
       ...toggle('virtual-nodes', 'Virtual nodes', 'Gives each server 64 positions on the ring', tokens > 1),

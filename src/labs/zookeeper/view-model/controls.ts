@@ -2,7 +2,10 @@ import {
   asks,
   type ButtonControl,
   chosenClient,
+  deciding,
   nextValue,
+  pairsAcross,
+  replays,
   requestControls,
   type Control,
   type ControlContext,
@@ -38,10 +41,7 @@ function ofLocks(view: ZooView, { world, mayBegin }: ControlContext): Controls {
     ...faultsOf(view),
     mayBegin &&
       view.queue.kind !== 'register' && {
-        type: 'switch',
-        setting: true,
-        id: 'fencing',
-        label: 'Fencing',
+        ...deciding('switch', 'fencing', 'Fencing'),
         on: !config.mistakes.noFencing,
         ...replaysWith(config, { noFencing: !config.mistakes.noFencing }),
       },
@@ -55,10 +55,7 @@ function ofZnodes(view: ZooView, context: ControlContext): Controls {
     ...crashes(view),
     { ...delay(view, context.world), place: 'cut' },
     {
-      type: 'switch',
-      setting: true,
-      id: 'sync-first',
-      label: 'Sync before a read',
+      ...deciding('switch', 'sync-first', 'Sync before a read'),
       short: 'Sync first',
       on: syncs,
       inputs: { 'sync-first': syncs ? undefined : 'on' },
@@ -75,10 +72,7 @@ function ofZab(view: ZooView, context: ControlContext): Controls {
     ...crashes(view),
     { ...crashProcess('kill-follower', follower, 'follower'), place: 'named' },
     mayBegin && {
-      type: 'select',
-      setting: true,
-      id: 'election',
-      label: 'Who wins an election',
+      ...deciding('select', 'election', 'Who wins an election'),
       short: 'Elect',
       value: config.mistakes.electById ? 'id' : 'log',
       options: [
@@ -89,9 +83,8 @@ function ofZab(view: ZooView, context: ControlContext): Controls {
   ]
 }
 
-const replaysWith = ({ mistakes }: ZooConfig, change: Partial<ZooConfig['mistakes']>): Effect => ({
-  begin: { config: { mistakes: { ...mistakes, ...change } }, replay: true },
-})
+const replaysWith = ({ mistakes }: ZooConfig, change: Partial<ZooConfig['mistakes']>): Effect =>
+  replays({ mistakes: { ...mistakes, ...change } })
 
 /** Puts a client on a server's side of all cuts, and connects it there. */
 export const moveTo = (process: ProcessId, server: ProcessId) =>
@@ -102,10 +95,7 @@ export const moveTo = (process: ProcessId, server: ProcessId) =>
 
 /** Cuts a client off from every server, but not from the store. */
 export const cutsOff = (client: ProcessId, servers: readonly { id: ProcessId }[]) => {
-  const links = servers.flatMap(({ id }) => [
-    { from: client, to: id },
-    { from: id, to: client },
-  ])
+  const links = servers.flatMap(({ id }) => pairsAcross([[client], [id]]))
   return { commands: [{ type: 'cut', links }] } as const
 }
 

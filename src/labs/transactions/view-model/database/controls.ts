@@ -5,9 +5,11 @@ import {
   type Control,
   type ControlContext,
   type Controls,
+  deciding,
   type Effect,
   type Micros,
   ms,
+  replays,
   who,
 } from '../../../../kit/index.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
@@ -37,7 +39,7 @@ export function databaseControls(database: DatabaseView, context: ControlContext
     label,
     on: method === database.method,
     startsGroup: i === 0,
-    begin: { config: { method }, replay: true },
+    ...replays({ method }),
   }))
   const again = { value: 'again', label: 'Start over', on: null, startsGroup: true, begin: {} }
   const example = exampleOf(context.world.config as TransactionsConfig)?.name ?? ''
@@ -45,10 +47,7 @@ export function databaseControls(database: DatabaseView, context: ControlContext
     { type: 'menu', id: 'example', label: 'Example', value: example, options: [...examples, again] },
     { id: 'edit-sql', label: 'Edit SQL', hasDialog: true, inputs: { editor: 'open' } },
     {
-      type: 'menu',
-      setting: true,
-      id: 'level',
-      label: 'Isolation level',
+      ...deciding('menu', 'level', 'Isolation level'),
       short: 'Isolation',
       value: database.level,
       options: [...levels, ...methods],
