@@ -11,7 +11,7 @@ export function readHeader(hex: string) {
   const hash = blockHash(bytes)
   const bits = at(72)
   const target = toTarget(bits)
-  const isTooEasy = target > toTarget(0x1d00ffff)
+  const targetProblem = target > toTarget(0x1d00ffff) ? 'the target is easier than Bitcoin’s main network allows' : null
   return {
     hash,
     target: target.toString(16).padStart(64, '0'),
@@ -21,10 +21,6 @@ export function readHeader(hex: string) {
     time: at(68),
     bits: hexOfBits(bits),
     nonce: at(76),
-    problem: meetsTarget(hash, bits)
-      ? isTooEasy
-        ? 'the target is easier than Bitcoin’s main network allows'
-        : null
-      : 'the hash is above the target',
+    problem: meetsTarget(hash, bits) ? targetProblem : 'the hash is above the target',
   }
 }

@@ -22,13 +22,8 @@ function chainOf(events: readonly DrawnEvent[], from: DrawnEvent, to: DrawnEvent
   const knows = (one: DrawnEvent) => (one.entries[from.lane] ?? 0) >= from.number
   const receiver = events.find((one) => one.lane === to.lane && knows(one)) ?? to
   const sender = events.find(({ name }) => name === receiver.from)
-  return [
-    ...new Set(
-      from.lane === to.lane || sender === undefined
-        ? [from.name, to.name]
-        : [...chainOf(events, from, sender), receiver.name, to.name],
-    ),
-  ]
+  if (from.lane === to.lane || sender === undefined) return [...new Set([from.name, to.name])]
+  return [...new Set([...chainOf(events, from, sender), receiver.name, to.name])]
 }
 
 /** Along a process, an arrow for each step. */

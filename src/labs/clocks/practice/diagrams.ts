@@ -29,12 +29,8 @@ function drawCells(dice: Dice, { lanes, messages, local }: (typeof SIZES)[Diffic
     cells.push(sender, { ...receiver, sender })
     free = free.filter((cell) => cell !== sender && cell !== receiver && !passed(sender, receiver)(cell))
   }
-  return (
-    upTo(lanes).every((lane) => cells.filter((cell) => cell.lane === lane - 1).length > 1) && [
-      ...cells,
-      ...dice.some(free, local),
-    ]
-  )
+  const usesAllLanes = upTo(lanes).every((lane) => cells.filter((cell) => cell.lane === lane - 1).length > 1)
+  return usesAllLanes && [...cells, ...dice.some(free, local)]
 }
 
 /** A diagram, and its events with the engine's stamps. The letter l would look like 1. */

@@ -13,10 +13,8 @@ const SIZES = {
 function draw(dice: Dice, difficulty: Difficulty): Operations | false {
   const { lengths, keys } = SIZES[difficulty]
   const places = dice.some(lengths).flatMap((length, i) => upTo(length).map((turn) => ({ process: `P${i + 1}`, turn })))
-  const writes = dice.some(
-    places.filter(({ turn }) => turn < 3),
-    keys.length,
-  )
+  const early = places.filter(({ turn }) => turn < 3)
+  const writes = dice.some(early, keys.length)
   const turns = dice.some(places)
   const timeOf = ({ process, turn }: (typeof places)[number]) =>
     turns.flatMap((one, i) => (one.process === process ? i : []))[turn - 1] ?? 0

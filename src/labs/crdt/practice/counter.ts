@@ -27,16 +27,8 @@ function draw(dice: Dice, difficulty: Difficulty) {
   const first = pair.map(({ totals }) => totals).reduce(merged)
   const all = replicas.map(({ totals }) => totals).reduce(merged)
   const [a = 0, b = 0] = pair.map(({ totals }) => valueOf(totals))
-  return (
-    ![a, b, a + b, valueOf(all)].includes(valueOf(first)) && {
-      replicas,
-      commands,
-      to: must(pair[0], 'a receiver').id,
-      from: must(pair[1], 'a sender').id,
-      first,
-      all,
-    }
-  )
+  if ([a, b, a + b, valueOf(all)].includes(valueOf(first))) return false
+  return { replicas, commands, to: must(pair[0], 'a receiver').id, from: must(pair[1], 'a sender').id, first, all }
 }
 
 export const pose: Pose = (dice, difficulty, version) => {
@@ -53,17 +45,16 @@ export const pose: Pose = (dice, difficulty, version) => {
       rule: 'A merge keeps the higher of each entry, so merging twice changes nothing. The value is all that was added, less all that was subtracted.',
       why: `The merge has ${listOf(fields.map((field) => `${textOf(totals[field])} ${field}`))}, which makes ${valueOf(totals)}.`,
     }) as const
-  const rows = replicas.map(({ id, totals }) => ({
-    name: id,
-    cells: fields.map((field, i) => ({ text: textOf(totals[field]), hue: 3 + i })),
-  }))
+  const cellsOf = (totals: Totals) => fields.map((field, i) => ({ text: textOf(totals[field]), hue: 3 + i }))
+  const rows = replicas.map(({ id, totals }) => ({ name: id, cells: cellsOf(totals) }))
   const laptops = { type: 'table', hasServers: true, look: 'laptops', columns: ['Replica', ...fields], rows } as const
   const merges = Object.entries({ [`${to}, ${from}`]: first, all }).map(([name, totals]) => ({
     name,
     totals,
-    cells: fields.map((field, i) => ({ text: textOf(totals[field]), hue: 3 + i })),
+    cells: cellsOf(totals),
   }))
   const sumOf = (totals: Totals) => fields.map((field) => entriesOf(totals[field]).reduce((a, b) => a + b)).join(' − ')
+  const resultOf = (totals: Totals) => `${fields.length > 1 ? `${sumOf(totals)} =` : 'sum'} ${valueOf(totals)}`
   return {
     text: `Three replicas keep a state-based ${difficulty === 'easy' ? 'G' : 'PN'}-counter. Each vector has the totals of n1, n2 and n3, as far as that replica knows them.`,
     assumptions: `The counter started at 0, and ${version > 1 ? 'there are no more updates' : 'nobody counts any more'}. A replica merges each state that it receives.`,
@@ -78,14 +69,7 @@ export const pose: Pose = (dice, difficulty, version) => {
     ],
     reasons: () => ({
       figure: [laptops, { type: 'table', hasServers: false, columns: ['Merge of', ...fields], rows: merges }],
-      marks: merges.map(({ name, totals }) =>
-        mark.note(
-          'ok',
-          name,
-          'highest of each entry',
-          `${fields.length > 1 ? `${sumOf(totals)} =` : 'sum'} ${valueOf(totals)}`,
-        ),
-      ),
+      marks: merges.map(({ name, totals }) => mark.note('ok', name, 'highest of each entry', resultOf(totals))),
     }),
     story: () => storyOf(drawn, difficulty === 'hard'),
   }

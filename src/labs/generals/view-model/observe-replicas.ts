@@ -35,7 +35,8 @@ function viewLog(world: World<Generals>, last: number | undefined, past?: Pick<S
     const state = world.state(id)
     return state?.kind === 'client' && state.requests > 0 ? [{ id, ...state }] : []
   })
-  const highest = Math.max(0, ...replicas.map(({ state }) => highestOf(state)))
+  const states = replicas.map(({ state }) => state)
+  const highest = Math.max(0, ...states.map(highestOf))
   const to = Math.max(NUMBERS, Math.min(last ?? highest, highest))
   return {
     replicas: all.map((id) => viewReplica(world, id, to - NUMBERS + 1)),
@@ -51,10 +52,7 @@ function viewLog(world: World<Generals>, last: number | undefined, past?: Pick<S
       asks: primaryOf(view, all),
     })),
     inbox: shownBy(past, keptPromises) ?? null,
-    reports: reportsOf(
-      replicas.map(({ state }) => state),
-      all,
-    ),
+    reports: reportsOf(states, all),
     numbers: Array.from({ length: NUMBERS }, (_, i) => {
       const number = to - NUMBERS + 1 + i
       const cells = all.map((id) =>

@@ -45,16 +45,9 @@ function drawMember(dice: Dice, id: string, rumours: number, isEasy: boolean, ve
     if (overrides(news, last)) last = news
   }
   const rows = [first, ...heard]
-  return (
-    new Set(rows.map(rowText)).size === rows.length && {
-      id,
-      rows,
-      last,
-      changes: last !== first,
-      differsInPaper: last !== rows.reduce((row, news) => (overridesInPaper(news, row) ? news : row)),
-      why: `${id}: ${steps.join(' ')}`,
-    }
-  )
+  if (new Set(rows.map(rowText)).size < rows.length) return false
+  const differsInPaper = last !== rows.reduce((row, news) => (overridesInPaper(news, row) ? news : row))
+  return { id, rows, last, changes: last !== first, differsInPaper, why: `${id}: ${steps.join(' ')}` }
 }
 
 type Member = Exclude<ReturnType<typeof drawMember>, false>
@@ -93,15 +86,11 @@ export const pose: Pose = (dice, difficulty, version) => {
 
 function marksOf({ id, rows, last, changes }: Member) {
   const isNewest = rows.every((row) => row === last || row.incarnation < last.incarnation)
+  const reason = isNewest ? 'highest incarnation' : 'worse state, same #'
   return [
     // Of three, the student chooses one, which gets a frame anyway.
     ...(rows.length > 2 ? [] : [mark.frame('ok', `${id} ${rows.indexOf(last) + 1}`)]),
-    mark.note(
-      'ok',
-      id,
-      changes ? 'replaces the row' : 'the row stays',
-      isNewest ? 'highest incarnation' : 'worse state, same #',
-    ),
+    mark.note('ok', id, changes ? 'replaces the row' : 'the row stays', reason),
   ]
 }
 

@@ -39,12 +39,8 @@ function draw(dice: Dice, difficulty: Difficulty) {
   const hasTie = members.some(({ own }) => own && [now, later].includes(own.at + failTime))
   const hasTrap = members.some(({ own, rises }) => rises && own && own.at + failTime < later)
   const isMixed = hasTrap && members.some(({ failsAt }) => failsAt < later)
-  return (
-    risen !== undefined &&
-    kept !== undefined &&
-    !hasTie &&
-    (isMixed || !isHard) && { ...times, now, theirClock, later, members, risen, kept }
-  )
+  if (risen === undefined || kept === undefined || hasTie || (isHard && !isMixed)) return false
+  return { ...times, now, theirClock, later, members, risen, kept }
 }
 
 type Drawn = Exclude<ReturnType<typeof draw>, false>

@@ -60,16 +60,9 @@ const INDIRECT: Readonly<Record<string, (text: string) => Result<Effect>>> = {
     const value = readValue({ type: 'switch' }, text)
     if (!value.ok) return value
     const label = 'Positions are saved'
-    return ok(
-      value.value.said === true
-        ? { label, config: { saves: 'auto' }, note: null }
-        : {
-            label,
-            config: {},
-            implies: { saves: 'after' },
-            note: 'the application saves, by default after processing',
-          },
-    )
+    if (value.value.said === true) return ok({ label, config: { saves: 'auto' }, note: null })
+    const note = 'the application saves, by default after processing'
+    return ok({ label, config: {}, implies: { saves: 'after' }, note })
   },
 }
 

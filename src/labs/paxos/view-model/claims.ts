@@ -54,18 +54,11 @@ export function onePerPerson(claims: readonly Claim[], requests: PaxosView['requ
 const isTransfer = (what: Operation): boolean => what.type === 'cas' && what.expected !== null
 
 /** The different people who were last told that a free key is theirs. */
-export const ownersOf = (view: PaxosView, key: string | null): string[] => [
-  ...new Set(
-    claimsOf(view).flatMap((one) =>
-      one.key === key &&
-      one.isPerson &&
-      !isTransfer(one.what) &&
-      ['written', 'applied'].includes(one.outcome?.type ?? '')
-        ? one.name
-        : [],
-    ),
-  ),
-]
+export function ownersOf(view: PaxosView, key: string | null): string[] {
+  const claims = claimsOf(view).filter((one) => one.key === key && one.isPerson && !isTransfer(one.what))
+  const granted = claims.filter(({ outcome }) => outcome?.type === 'written' || outcome?.type === 'applied')
+  return [...new Set(granted.map(({ name }) => name))]
+}
 
 /** Whether this read found no owner, and a claim that had timed out has been finished all the same. */
 export function isOverturned(view: PaxosView, { key, outcome }: Claim): boolean {

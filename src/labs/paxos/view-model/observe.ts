@@ -119,31 +119,23 @@ function viewRounds(world: World<Paxos>, id: ProcessId): Pick<ServerView, 'round
   const state = world.state(id)
   if (state?.kind !== 'replica') return { rounds: [], answered: [] }
   const timers = world.timers(id)
-  const viewRound = ({
-    id: round,
-    client,
-    what,
-    ballot,
-    phase,
-    isForeign,
-    answers,
-    needed,
-    proposes,
-    finished,
-  }: Round) => ({
-    client,
-    text: operationText(what),
-    key: what.key,
-    hue: isForeign && proposes !== null ? hueOf(proposes) : 'value' in what ? hueOf(what.value) : null,
-    ballot: ballotText(ballot),
-    phase,
-    count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
-    needed,
-    isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
-    isForeign,
-    changesNothing: phase === 'propose' && proposes === null,
-    adopted: rowView(isForeign ? { ballot, value: proposes } : finished),
-  })
+  const viewRound = (round: Round) => {
+    const { client, what, ballot, phase, isForeign, answers, needed, proposes, finished } = round
+    return {
+      client,
+      text: operationText(what),
+      key: what.key,
+      hue: isForeign && proposes !== null ? hueOf(proposes) : 'value' in what ? hueOf(what.value) : null,
+      ballot: ballotText(ballot),
+      phase,
+      count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
+      needed,
+      isWaiting: timers.some(({ timer }) => timer === `pause ${round.id}`),
+      isForeign,
+      changesNothing: phase === 'propose' && proposes === null,
+      adopted: rowView(isForeign ? { ballot, value: proposes } : finished),
+    }
+  }
   return { rounds: [...state.rounds.values()].map(viewRound), answered: state.answered.map(viewRound) }
 }
 

@@ -72,14 +72,10 @@ export const pose: Pose = (dice, difficulty) => {
 }
 
 function reasonsOf({ servers, leader, log, term, stored, after }: Drawn): Sketch {
+  const tone = after === stored ? 'ok' : 'bad'
   const noteOn = ({ id, match }: Drawn['servers'][number]) =>
     id === leader
-      ? mark.note(
-          after === stored ? 'ok' : 'bad',
-          id,
-          `leads term ${term}`,
-          `entry ${stored} is of term ${log[stored - 1]}`,
-        )
+      ? mark.note(tone, id, `leads term ${term}`, `entry ${stored} is of term ${log[stored - 1]}`)
       : mark.note('accent', id, `matches up to ${match}`)
   const copies = servers.filter(({ match }) => match >= stored).map(({ id }) => mark.frame('accent', `${id} ${stored}`))
   return { marks: [...servers.map(noteOn), ...copies] }

@@ -107,12 +107,6 @@ function storyOf({ servers, old, next, commit }: Drawn, why: string) {
       check: [...servers.map(hasLog), `entry ${commit} is committed`, `not entry ${commit + 1} is committed`],
     },
   ]
-  return {
-    ...quietRun(
-      founders,
-      { logs: givenLogs(founders), leader: 'n1', commit: 1 },
-      { catchUpFirst: false, clientRetry: '95ms', clientTimeout: '95ms' },
-    ),
-    beats,
-  }
+  const config = { catchUpFirst: false, clientRetry: '95ms', clientTimeout: '95ms' }
+  return { ...quietRun(founders, { logs: givenLogs(founders), leader: 'n1', commit: 1 }, config), beats }
 }

@@ -55,12 +55,8 @@ function draw(dice: Dice, difficulty: Difficulty, fault: (typeof FAULTS)[number]
     one.log = one.log.with(dice.int(one.log.length), fault === FAULTS[0] ? 0 : dice.pick(past).term)
     if (one.log.at(-1) === 0) return false
   }
-  return (
-    FAULTS.find(({ at }) => servers.some((a) => servers.some((b) => at(a.log, b.log).length > 0))) === fault && {
-      servers,
-      past,
-    }
-  )
+  const found = FAULTS.find(({ at }) => servers.some((a) => servers.some((b) => at(a.log, b.log).length > 0)))
+  return found === fault && { servers, past }
 }
 
 export const pose: Pose = (dice, difficulty) => {
@@ -99,17 +95,11 @@ function faultMarks(fault: (typeof FAULTS)[number], [a, b]: readonly Server[]) {
   if (a === undefined || b === undefined) return []
   const [index = 0] = fault.at(a.log, b.log)
   const other = fault === FAULTS[3] ? b.log.indexOf(a.log[index - 1] ?? 0) + 1 : index
-  const cells =
-    FAULTS.indexOf(fault) < 2
-      ? [[a, index] as const]
-      : ([
-          [a, index],
-          [b, other],
-        ] as const)
-  return cells.flatMap(([{ id }, at]) => [
+  const marksOn = ({ id }: Server, at: number) => [
     mark.frame('bad', `${id} ${at}`),
     mark.note('bad', id, fault.note, `at index ${at}`),
-  ])
+  ]
+  return FAULTS.indexOf(fault) < 2 ? marksOn(a, index) : [...marksOn(a, index), ...marksOn(b, other)]
 }
 
 function reignMarks({ id }: Server, past: readonly LedTerm[]) {
@@ -134,19 +124,13 @@ function termText({ term, leader, voters, reached }: LedTerm): string {
 function storyOf(servers: readonly Server[], past: readonly LedTerm[]) {
   const reach = (ids: readonly string[], earlier: readonly unknown[] = servers) =>
     ids.length < earlier.length ? [{ cut: `${ids.join(' ')} | others` }] : []
+  const depose = ({ leader, reached }: LedTerm) => [
+    { crash: leader },
+    { restart: leader },
+    ...(reached.at(-1)?.length === servers.length ? [] : [{ heal: 'all' }]),
+  ]
   const scriptOf = ({ term, leader, reached }: LedTerm, before: LedTerm | undefined) => [
-    ...(before
-      ? [
-          {
-            delay: '1ms',
-            do: [
-              { crash: before.leader },
-              { restart: before.leader },
-              ...(before.reached.at(-1)?.length === servers.length ? [] : [{ heal: 'all' }]),
-            ],
-          },
-        ]
-      : []),
+    ...(before ? [{ delay: '1ms', do: depose(before) }] : []),
     { delay: '1ms', do: upTo(term - (before?.term ?? 0)).map(() => ({ timeout: leader })) },
     ...reached.map((ids, i) =>
       i === 0

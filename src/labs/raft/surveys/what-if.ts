@@ -46,19 +46,13 @@ function decision(action: Action, process: ProcessId): string | null {
   ]
 }
 
-const otherLeaders = ({ sites = [] }: Setup<Raft>): Variation<Raft>[] =>
-  sites
+function otherLeaders({ sites = [] }: Setup<Raft>): Variation<Raft>[] {
+  const ledFrom = (leading: string) =>
+    sites.map(({ name, roundTrips }) => ({ name, roundTrips, ...(name === leading && { leads: true as const }) }))
+  return sites
     .filter(({ leads }) => !leads && sites.length > 1)
-    .map((site) => ({
-      label: `the leader starting out in ${site.name}`,
-      setup: {
-        sites: sites.map(({ name, roundTrips }) => ({
-          name,
-          roundTrips,
-          ...(name === site.name && { leads: true as const }),
-        })),
-      },
-    }))
+    .map(({ name }) => ({ label: `the leader starting out in ${name}`, setup: { sites: ledFrom(name) } }))
+}
 
 export const whatIf: WhatIfModel<Raft> = {
   variations(setup, actions) {

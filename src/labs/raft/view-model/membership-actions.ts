@@ -97,15 +97,13 @@ export function addAgain(view: RaftView, id: ProcessId): MenuAction {
 export function forceAction({ recovery, servers }: RaftView, id: ProcessId): MenuAction {
   const isOffered = recovery.survivors.some((one) => one.id === id)
   const status = servers.find((one) => one.id === id)?.status
+  const part = recovery.needsWipe ? 'voter' : 'member'
+  const refusal = status === 'up' ? `only for a ${part}, when no majority is left` : `${who(id)} is ${status}`
   return {
     id: 'force',
     label: 'Force a new cluster…',
     primary: isOffered,
-    disabled: isOffered
-      ? null
-      : status === 'up'
-        ? `only for a ${recovery.needsWipe ? 'voter' : 'member'}, when no majority is left`
-        : `${who(id)} is ${status}`,
+    disabled: isOffered ? null : refusal,
     command: act(id, { type: 'forceNewCluster' }),
     asksFirst: true,
     inputs: { force: id },

@@ -16,22 +16,18 @@ export function membershipOf(world: World<Raft>, leader: ProcessId, state: Serve
   const place = { self: leader, config: world.configOf(leader), labVersion, peers: (role: string) => world.ids(role) }
   const why = (request: ConfigRequest): string | null => changeRefusal(state, request, place)
   const one = (type: ConfigChange['type'], id: ProcessId) => why({ op: 'simple', changes: [{ type, id }] })
+  const refusalsOf = (id: ProcessId) => ({
+    // The menu wipes its disk first, which may hold a copy that a majority still needs.
+    addVoter: one('addVoter', id) ?? (isBeingRemoved(state, id) ? 'its removal is not committed yet' : null),
+    addLearner: one('addLearner', id),
+    remove: one('remove', id),
+    replace: replaceRefusal(state, id, place),
+    transfer: transferRefusal(state, id),
+  })
   return {
     config: (state.configs.at(-1) as PlacedConfig).config,
     promoting: state.promoting,
-    servers: Object.fromEntries(
-      world.ids('server').map((id) => [
-        id,
-        {
-          // The menu wipes its disk first, which may hold a copy that a majority still needs.
-          addVoter: one('addVoter', id) ?? (isBeingRemoved(state, id) ? 'its removal is not committed yet' : null),
-          addLearner: one('addLearner', id),
-          remove: one('remove', id),
-          replace: replaceRefusal(state, id, place),
-          transfer: transferRefusal(state, id),
-        },
-      ]),
-    ),
+    servers: Object.fromEntries(world.ids('server').map((id) => [id, refusalsOf(id)])),
     enterJoint: why({ op: 'enterJoint', changes: [] }),
     leaveJoint: why({ op: 'leaveJoint' }),
   }

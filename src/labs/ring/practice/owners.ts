@@ -12,18 +12,10 @@ const positionsOf = (tokens: readonly Token[], id: string) =>
 
 /** The first servers of a key's preference list, by the engine's placement. */
 function holders(tokens: readonly Token[], key: number, copies = 1): string[] {
-  const members = tokens.map(
-    ({ name }) =>
-      [
-        name,
-        {
-          tokens: positionsOf(tokens, name).map((at) => placeOfPosition(at, SIZE)),
-          status: 'normal',
-          rack: null,
-          version: 1,
-        },
-      ] as const,
-  )
+  const members = tokens.map(({ name }) => {
+    const places = positionsOf(tokens, name).map((at) => placeOfPosition(at, SIZE))
+    return [name, { tokens: places, status: 'normal', rack: null, version: 1 }] as const
+  })
   const circle = presentCircle(Object.fromEntries(members))
   return [...clockwise(circle, placeOfPosition(key, SIZE), copies, { labVersion: Infinity })]
 }
@@ -54,12 +46,8 @@ function draw(dice: Dice, difficulty: Difficulty, moves: number | null) {
   if (moves !== null && keys.filter((key) => walkFrom(after, key)[0] === joiner).length !== moves) return false
   const [first = 0, second = 0] = dice.some(keys, 2)
   const isEdge = before.every(({ at }) => at < first) || before.some(({ at }) => at === first)
-  const repeats =
-    new Set(
-      walkFrom(before, second)
-        .slice(0, 3)
-        .map(({ name }) => name),
-    ).size < 3
+  const met = walkFrom(before, second).map(({ name }) => name)
+  const repeats = new Set(met.slice(0, 3)).size < 3
   if (!{ easy: true, medium: isEdge, hard: isEdge && repeats }[difficulty]) return false
   const moved = keys.filter((key) => holders(after, key)[0] !== holders(before, key)[0])
   const ids = upTo(count).map((i) => `n${i}`)

@@ -61,14 +61,10 @@ export function downRun(
       ? []
       : [{ size: r, as: 'ben', command: { read: 'drink', client: 'c2' }, words: 'the read waits for R' }]),
   ]
-  const outcomeOf = (size: number, as: string) =>
-    as === 'ada'
-      ? size <= up.length
-        ? 'ada was written'
-        : 'ada is unknown'
-      : size <= up.length
-        ? `ben read ${drinks.fresh}`
-        : 'ben failed'
+  const outcomeOf = (size: number, as: string) => {
+    if (as === 'ada') return size <= up.length ? 'ada was written' : 'ada is unknown'
+    return size <= up.length ? `ben read ${drinks.fresh}` : 'ben failed'
+  }
   return {
     ...runOf(
       { n, r: r ?? n - w + 1, w },

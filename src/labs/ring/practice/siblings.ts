@@ -80,12 +80,7 @@ export const pose: Pose = (dice, difficulty) => {
     ],
     asked: { through: writer },
     reasons: () => ({ marks: replicas.flatMap((one) => marksOf(one, newerThan(one), merged.clock)) }),
-    story: () =>
-      storyOf(
-        replicas,
-        kept.map(({ value }) => value),
-        afterRead,
-      ),
+    story: () => storyOf(replicas, kept, afterRead),
   }
 }
 
@@ -98,7 +93,8 @@ function marksOf({ id, clock }: Replica, newer: Replica | undefined, context: Ve
   return [mark.note('ok', id, 'survives'), ...highest]
 }
 
-function storyOf(replicas: readonly Replica[], values: readonly string[], afterRead: string) {
+function storyOf(replicas: readonly Replica[], kept: readonly Replica[], afterRead: string) {
+  const values = kept.map(({ value }) => value)
   const versions = replicas.map(({ id, value, clock }) => [id, `drink = ${value} [${Object.entries(clock).join(' ')}]`])
   return {
     speed: 0.03,

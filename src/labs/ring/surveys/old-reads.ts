@@ -110,12 +110,8 @@ export const oldReads: Survey<Ring> = {
   play(run) {
     const { world } = run
     // Each asks a server that holds a copy. A forwarded request would give the write time to spread.
-    const owners = clockwise(
-      presentCircle(ringOf(world.ids('server'), world.config)),
-      keyPlace(world.config, KEY),
-      world.config.n,
-      world,
-    )
+    const circle = presentCircle(ringOf(world.ids('server'), world.config))
+    const owners = clockwise(circle, keyPlace(world.config, KEY), world.config.n, world)
     for (const [i, beside] of owners.slice(0, 2).entries()) {
       const process = `c${i + 1}`
       if (world.processes.some((one) => one.id === process && one.beside !== beside))

@@ -54,11 +54,8 @@ export function servedAt(world: World<Ring>, site: number, use: Use): (range: Om
     }
     return entries.map(coordinatorFor).some((coordinator) =>
       rings.every((owners) => {
-        const asked = distinct([
-          ...owners,
-          ...pending,
-          ...standInsFor(world, coordinator, range.place, owners, servers),
-        ])
+        const spares = standInsFor(world, coordinator, range.place, owners, servers)
+        const asked = distinct([...owners, ...pending, ...spares])
         const answering = asked.filter((id) => inReach.get(coordinator)?.includes(id))
         return unmet(needed, answering, siteOfServer) === undefined
       }),

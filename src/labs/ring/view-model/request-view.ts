@@ -66,11 +66,8 @@ export function unstoredKeys(world: World<Ring>, view: RingView, keys: readonly 
 }
 
 export function latestSearch(world: World<Ring>): Search | null {
-  return (
-    clientStates(world)
-      .toSorted((a, b) => b.sentAt - a.sentAt)[0]
-      ?.searches.at(-1) ?? null
-  )
+  const [latest] = clientStates(world).toSorted((a, b) => b.sentAt - a.sentAt)
+  return latest?.searches.at(-1) ?? null
 }
 
 /** Writes closer together than this count as one batch. */

@@ -14,35 +14,28 @@ export function quorumOn(side: readonly ProcessId[], key: KeyView, view: RingLab
   return { copies, canRead: can('r'), canWrite: can('w') }
 }
 
-const siteIn =
-  ({ sites }: RingLabView) =>
-  (id: ProcessId) =>
-    sites?.findIndex(({ servers }) => servers.includes(id)) ?? 0
-
 /** The quota of its level that a coordinator cannot meet with these servers. */
-const shortfallAt = (coordinator: ProcessId, use: Use, ids: readonly ProcessId[], key: KeyView, view: RingLabView) =>
-  unmet(
-    view.sites?.[siteIn(view)(coordinator)]?.[use] ?? [],
-    key.owners.filter((id) => ids.includes(id)),
-    siteIn(view),
-  )
+function shortfallAt(
+  coordinator: ProcessId,
+  use: Use,
+  ids: readonly ProcessId[],
+  key: KeyView,
+  { sites }: RingLabView,
+) {
+  const siteOfServer = (id: ProcessId) => sites?.findIndex(({ servers }) => servers.includes(id)) ?? 0
+  const answering = key.owners.filter((id) => ids.includes(id))
+  return unmet(sites?.[siteOfServer(coordinator)]?.[use] ?? [], answering, siteOfServer)
+}
 
 /** Each site with a running server, and what it lacks if none of them reaches enough of the key's owners. */
 export function reachOfSites(key: KeyView, use: Use, view: RingLabView, world: WorldView) {
   const up = view.servers.flatMap(({ id, status, member }) => (status === 'up' && member !== 'left' ? id : []))
   const isCut = (a: ProcessId, b: ProcessId) => world.cuts.some(({ from, to }) => from === a && to === b)
+  const reachedBy = (id: ProcessId) => up.filter((other) => !isCut(id, other) && !isCut(other, id))
   return (view.sites ?? []).flatMap(({ servers }, site) => {
     const shortfalls = up
       .filter((id) => servers.includes(id))
-      .map((id) =>
-        shortfallAt(
-          id,
-          use,
-          up.filter((other) => !isCut(id, other) && !isCut(other, id)),
-          key,
-          view,
-        ),
-      )
+      .map((id) => shortfallAt(id, use, reachedBy(id), key, view))
     return shortfalls.length === 0 ? [] : { site, lacks: shortfalls.every(Boolean) ? shortfalls[0] : undefined }
   })
 }

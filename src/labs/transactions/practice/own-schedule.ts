@@ -11,12 +11,10 @@ function serialOrders(ids: readonly string[], edges: readonly Conflict[]): strin
   if (ids.length === 0) return [[]]
   return ids
     .filter((id) => !edges.some(({ from, to }) => to === id && ids.includes(`${from}`)))
-    .flatMap((first) =>
-      serialOrders(
-        ids.filter((id) => id !== first),
-        edges,
-      ).map((rest) => [first, ...rest]),
-    )
+    .flatMap((first) => {
+      const others = ids.filter((id) => id !== first)
+      return serialOrders(others, edges).map((rest) => [first, ...rest])
+    })
 }
 
 function verdictOf(ids: readonly string[], edges: readonly Conflict[]) {

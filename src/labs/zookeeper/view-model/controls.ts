@@ -209,6 +209,10 @@ function requests(view: ZooView, context: ControlContext): Controls {
     ...asks(client, operation),
   })
   const options = clients.map(({ id, name }) => ({ value: id, label: name }))
+  const namedInputs = (type: string, client: ProcessId): Controls => [
+    { type: 'select', id: `${type}-client`, label: 'Client', place: 'named', value: client, options },
+    { type: 'field', id: `${type}-path`, label: 'Path', place: 'named', value: path, maxLength: 200 },
+  ]
   return [
     ...requestControls({
       inputs,
@@ -223,19 +227,8 @@ function requests(view: ZooView, context: ControlContext): Controls {
     { ...more('sync', 'Sync', reader, { type: 'sync', path }), place: 'named' },
     more('create', 'Create ephemeral', writer, { type: 'create', path, data, mode: 'ephemeral' }),
     more('delete', 'Delete', writer, { type: 'delete', path }),
-    ...['write', 'read'].flatMap(
-      (type): Controls => [
-        {
-          type: 'select',
-          id: `${type}-client`,
-          label: 'Client',
-          place: 'named',
-          value: inputs[`${type}-client`] ?? chosen,
-          options,
-        },
-        { type: 'field', id: `${type}-path`, label: 'Path', place: 'named', value: path, maxLength: 200 },
-      ],
-    ),
+    ...namedInputs('write', writer),
+    ...namedInputs('read', reader),
     { type: 'field', id: 'data', label: 'Data', place: 'named', value: data, maxLength: 200 },
   ]
 }

@@ -73,11 +73,10 @@ export const knowsNeighbours = ({ predecessor, fingers }: NodeView): boolean =>
 export const hasRightFingers = ({ fingers }: NodeView): boolean => fingers.every(({ isOutdated }) => !isOutdated)
 
 /** The node that has this id now. */
-export const ownerOf = ({ nodes }: ChordView, id: number): number =>
-  successorOf(
-    id,
-    nodes.flatMap((node) => (node.status === 'down' ? [] : node.id)),
-  )
+export function ownerOf({ nodes }: ChordView, id: number): number {
+  const live = nodes.flatMap((node) => (node.status === 'down' ? [] : node.id))
+  return successorOf(id, live)
+}
 
 /** Whether the latest answer is wrong by now, and the node that gave it knows better. */
 export function isLookupOutdated(view: ChordView): boolean {

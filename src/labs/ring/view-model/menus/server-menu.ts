@@ -38,7 +38,6 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
     command: { type: 'invoke', client: client ?? id, operation: { ...operation, via: id } },
     inputs: inputsAfter(operation),
   })
-  const token = onlyToken(view, id)
   const by = removerOf(view, id)
   // The departure comes last, because the headline tells the last command.
   const depart = (departure: Command<LabTypes>): Pick<MenuAction, 'command' | 'also'> => {
@@ -60,18 +59,7 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
       disabled: wrong ?? badKey,
       ...ask({ type: 'get', key }),
     },
-    ...(token === undefined
-      ? []
-      : [
-          {
-            id: 'move',
-            label: 'Move to …',
-            disabled: server.status === 'up' ? null : `${who(id)} is ${server.status}`,
-            command: act(id, { type: 'moveToken', token, to: token }),
-            inputs: { moving: id },
-            asksFirst: true,
-          },
-        ]),
+    ...moveItem(view, server),
     ...repairItem(view, server),
     {
       id: 'leave',
@@ -86,6 +74,15 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
       ...depart(act(by?.id ?? id, { type: 'remove', server: id })),
     },
   ]
+}
+
+/** Only a server with a single token can move. */
+function moveItem(view: RingLabView, { id, status }: ServerView): MenuAction[] {
+  const token = onlyToken(view, id)
+  if (token === undefined) return []
+  const disabled = status === 'up' ? null : `${who(id)} is ${status}`
+  const command = act(id, { type: 'moveToken', token, to: token })
+  return [{ id: 'move', label: 'Move to …', disabled, command, inputs: { moving: id }, asksFirst: true }]
 }
 
 /** Only keys with several copies can be repaired. */

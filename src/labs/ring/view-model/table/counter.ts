@@ -1,5 +1,5 @@
 import { listOf, whoAll } from '../../../../kit/index.ts'
-import type { RingLabView } from '../view-types.ts'
+import type { KeyView, RingLabView } from '../view-types.ts'
 import { hasNoRunningOwner } from './cells.ts'
 import { arrivedOf } from './transfers.ts'
 
@@ -17,22 +17,14 @@ export function counterOf(view: RingLabView) {
   }
   const away = keys.filter((key) => hasNoRunningOwner(key, view))
   const total = new Set([...keys, ...lost].map(({ key }) => key)).size
-  if (lost[0])
-    return {
-      counted: lost,
-      count: `${lost.length} of ${total}`,
-      noun: 'keys',
-      state: 'lost',
-      end: away[0] && `${away.length} more out of reach`,
-    }
+  const share = (counted: readonly KeyView[]) => ({ counted, count: `${counted.length} of ${total}`, noun: 'keys' })
+  if (lost[0]) return { ...share(lost), state: 'lost', end: away[0] && `${away.length} more out of reach` }
   const holders = new Set(away.flatMap(({ copies }) => copies.map(({ server }) => server)))
   const stopped = servers.filter(({ id, status }) => status !== 'up' && holders.has(id) && !removed.includes(id))
   const names = listOf(whoAll(stopped.map(({ id }) => id)), { max: 3 })
   const how = stopped.every(({ status }) => status === stopped[0]?.status) ? stopped[0]?.status : 'not running'
   const end = stopped[0] && `${names} ${stopped.length > 1 ? 'are' : 'is'} ${how}`
-  return away[0]
-    ? { counted: away, count: `${away.length} of ${total}`, noun: 'keys', state: 'out of reach', end }
-    : null
+  return away[0] ? { ...share(away), state: 'out of reach', end } : null
 }
 
 /** A repair is counted against the copies that were missing, not against all copies. */

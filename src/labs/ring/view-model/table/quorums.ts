@@ -55,13 +55,8 @@ export function quorumsOf(key: KeyView, view: RingLabView): Quorum[] {
 
 /** Whether every read meets every confirmed write, or else why not. */
 export function overlapVerdictOf(view: RingLabView) {
-  const {
-    n,
-    needs: { r, w },
-    sloppy,
-    keys,
-    servers,
-  } = view
+  const { n, sloppy, keys, servers } = view
+  const { r, w } = view.needs
   if (n === 1) return 'single'
   if (view.lost.length > 0) return 'lost'
   if (Math.max(r, w) > servers.filter(({ member }) => member !== 'left').length) return 'fewServers'

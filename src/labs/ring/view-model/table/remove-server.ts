@@ -36,7 +36,7 @@ export function clientMoves(view: RingLabView, world: WorldView, { id, status }:
 }
 
 export function whyNotLeave(view: RingLabView, { id, status, member, moving }: ServerView): string | null {
-  const fixed = whyFixed(view)
+  const fixed = WHY_FIXED[view.layout]
   if (fixed !== null) return fixed
   if (status !== 'up') return `${who(id)} is ${status}: a server hands its ranges on itself`
   if (moving !== null) return `${who(id)} is ${UNDER_WAY[moving.type]}`
@@ -45,7 +45,7 @@ export function whyNotLeave(view: RingLabView, { id, status, member, moving }: S
 }
 
 export function whyNotRemove(view: RingLabView, server: ServerView, by: ServerView | undefined): string | null {
-  const fixed = whyFixed(view)
+  const fixed = WHY_FIXED[view.layout]
   if (fixed !== null) return fixed
   if (server.status !== 'down') return `${who(server.id)} runs: let it leave`
   if (server.member === 'left' || server.member === null) return `${who(server.id)} is not in the ring`
@@ -56,16 +56,10 @@ export function whyNotRemove(view: RingLabView, server: ServerView, by: ServerVi
 export const removerOf = (view: RingLabView, id: ProcessId): ServerView | undefined =>
   view.servers.find((server) => server.id !== id && server.status === 'up' && server.member === 'normal')
 
-/** Why servers cannot join or leave in this layout, or null. */
-function whyFixed(view: RingLabView): string | null {
-  switch (view.layout) {
-    case 'ring':
-      return null
-    case 'single':
-      return 'one server holds everything: there is nothing to hand over to'
-    case 'replicas':
-      return 'the copies of a leader are fixed when the run begins'
-    case 'ranges':
-      return 'ranges are fixed when the run begins: another number of servers would move nearly every key'
-  }
+/** Why servers cannot join or leave in each layout, or null. */
+const WHY_FIXED = {
+  ring: null,
+  single: 'one server holds everything: there is nothing to hand over to',
+  replicas: 'the copies of a leader are fixed when the run begins',
+  ranges: 'ranges are fixed when the run begins: another number of servers would move nearly every key',
 }

@@ -18,6 +18,12 @@ interface Use {
 type Columns = ReadonlyMap<string, ReadonlyMap<string, StandIn | undefined>>
 
 const column = (name: string): Expression => ({ type: 'column', table: null, name })
+const scalar = (select: Extract<DataStatement, { type: 'select' }>): Expression => ({
+  type: 'subquery',
+  kind: 'scalar',
+  of: null,
+  select,
+})
 
 /** The statements whose answers could differ from PostgreSQL's, and what to write instead. */
 export function standInProblems<T extends { readonly sql: Sql }>(statements: readonly T[]): { at: T; text: string }[] {
@@ -71,19 +77,7 @@ function usesOfData(sql: DataStatement, outer: Use['tables'], columns: Columns):
   if (sql.type !== 'insert') return uses
   const { source } = sql
   const names = sql.columns ?? [...(columns.get(sql.table.name)?.keys() ?? [])]
-  const rows =
-    'type' in source
-      ? [
-          source.outputs.map(
-            (one): Expression => ({
-              type: 'subquery',
-              kind: 'scalar',
-              of: null,
-              select: { ...source, outputs: [one] },
-            }),
-          ),
-        ]
-      : source
+  const rows = 'type' in source ? [source.outputs.map((one) => scalar({ ...source, outputs: [one] }))] : source
   return [...uses, ...rows.flatMap((row) => row.flatMap((value, i) => stores(names[i] ?? '', value, tables, columns)))]
 }
 
@@ -160,11 +154,7 @@ function problemOf(by: string, operands: readonly Operand[], clocked: ReadonlySe
   if (type === undefined) return null
   if (other !== undefined) return `a ${type} cannot be used with a ${other} here; give them one type`
   const literals = operands.flatMap(({ literal }) => (literal && literal.value !== null ? literal : []))
-  if (type === 'float')
-    return floatProblem(
-      by,
-      literals.map(({ value }) => valueText(value)),
-    )
+  if (type === 'float') return floatProblem(by, literals)
   if (/^(?:[-+]|i?like|lower|upper|length)$/.test(by)) return `${by.toUpperCase()} is not supported for a ${type}`
   const [form, example] = FORMS[type]
   const wrong = literals.find(({ value }) => typeof value !== 'string' || !form.test(value) || !isInCalendar(value))
@@ -181,7 +171,8 @@ function isInCalendar(text: string): boolean {
 }
 
 /** Sums and products of numbers such as 100 or 12.5 are the same in binary. */
-function floatProblem(by: string, numbers: readonly string[]): string | null {
+function floatProblem(by: string, literals: readonly NonNullable<Operand['literal']>[]): string | null {
+  const numbers = literals.map(({ value }) => valueText(value))
   const inexact = numbers.find((text) => Math.fround(Number(text)) !== Number(text))
   const what = /^(?:[/%]|mod|avg|round)$/.test(by) ? `the result of ${by.toUpperCase()}` : inexact
   return what === undefined
