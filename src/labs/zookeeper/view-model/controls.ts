@@ -95,7 +95,7 @@ export const moveTo = (process: ProcessId, server: ProcessId) =>
 
 /** Cuts a client off from every server, but not from the store. */
 export const cutsOff = (client: ProcessId, servers: readonly { id: ProcessId }[]) => {
-  const links = servers.flatMap(({ id }) => pairsAcross([[client], [id]]))
+  const links: WorldView['cuts'] = servers.flatMap(({ id }) => pairsAcross([[client], [id]]))
   return { commands: [{ type: 'cut', links }] } as const
 }
 
