@@ -186,27 +186,29 @@ const SECOND_TERM = [
   without(read('n3'), 'n0', 'n2'),
 ]
 
+const scriptedAfter =
+  (opening: readonly ProgramAct[]): typeof scripted =>
+  (...stage) =>
+    after(opening, scripted(...stage))
+const afterElection = scriptedAfter(ELECTED)
+const afterWrite = scriptedAfter(WRITTEN)
+const afterDivergence = scriptedAfter(DIVERGED)
+
 const RAFT = [
   after(WRITTEN, everyOrder('Every order of one request', 3, { requests: 1 })),
-  after(WRITTEN, scripted('All restart', 3, {}, [...RESTART_ALL, elect(ANY), read(LEADER), write(LEADER)])),
-  after(
-    ELECTED,
-    scripted('An old message arrives', 3, { duplicates: 1 }, [
-      without(write('n0'), 'n2'),
-      without(write('n0'), 'n2'),
-      alone('n0'),
-      without(elect('n1'), 'n0'),
-      without(read('n1'), 'n0'),
-    ]),
-  ),
-  after(
-    ELECTED,
-    scripted('A minority has the entry', 5, { duplicates: 1 }, [
-      without(write('n0'), 'n2', 'n3', 'n4'),
-      without(elect('n2'), 'n0', 'n1'),
-      without(read('n2'), 'n0', 'n1'),
-    ]),
-  ),
+  afterWrite('All restart', 3, {}, [...RESTART_ALL, elect(ANY), read(LEADER), write(LEADER)]),
+  afterElection('An old message arrives', 3, { duplicates: 1 }, [
+    without(write('n0'), 'n2'),
+    without(write('n0'), 'n2'),
+    alone('n0'),
+    without(elect('n1'), 'n0'),
+    without(read('n1'), 'n0'),
+  ]),
+  afterElection('A minority has the entry', 5, { duplicates: 1 }, [
+    without(write('n0'), 'n2', 'n3', 'n4'),
+    without(elect('n2'), 'n0', 'n1'),
+    without(read('n2'), 'n0', 'n1'),
+  ]),
   after(
     [...DIVERGED, without(elect('n2'), 'n0')],
     scripted('A leader misses two terms', 3, { delays: 1 }, [write('n2'), timeOut('n2'), elect(ANY), read(LEADER)]),
@@ -224,57 +226,40 @@ const RAFT = [
       without(write('n1'), 'n0'),
     ]),
   ),
-  after(
-    ELECTED,
-    scripted('Requests of every kind', 3, {}, [...times(3, anyOperation(LEADER)), writeOther(LEADER), readEither(ANY)]),
-  ),
-  after(
-    WRITTEN,
-    scripted('A deposed leader is asked', 3, { delays: 1 }, [
-      without(elect('n1'), 'n0'),
-      without(write('n1'), 'n0'),
-      anyOperation(ANY),
-      read(LEADER),
-    ]),
-  ),
-  after(
-    ELECTED,
-    scripted('Two writes at once', 3, { delays: 1, late: 1 }, [
-      write('n0'),
-      without(atOnce(write('n0')), 'n2'),
-      without(elect('n1'), 'n0'),
-      read('n1'),
-    ]),
-  ),
-  after(
-    DIVERGED,
-    scripted('A deposed leader campaigns', 3, { crashes: 1 }, [
-      without(timeOut('n0'), 'n1'),
-      restart('n0'),
-      without(elect('n0'), 'n1'),
-      ...times(4, without(timeOut('n0'), 'n1')),
-      read(LEADER),
-    ]),
-  ),
+  afterElection('Requests of every kind', 3, {}, [
+    ...times(3, anyOperation(LEADER)),
+    writeOther(LEADER),
+    readEither(ANY),
+  ]),
+  afterWrite('A deposed leader is asked', 3, { delays: 1 }, [
+    without(elect('n1'), 'n0'),
+    without(write('n1'), 'n0'),
+    anyOperation(ANY),
+    read(LEADER),
+  ]),
+  afterElection('Two writes at once', 3, { delays: 1, late: 1 }, [
+    write('n0'),
+    without(atOnce(write('n0')), 'n2'),
+    without(elect('n1'), 'n0'),
+    read('n1'),
+  ]),
+  afterDivergence('A deposed leader campaigns', 3, { crashes: 1 }, [
+    without(timeOut('n0'), 'n1'),
+    restart('n0'),
+    without(elect('n0'), 'n1'),
+    ...times(4, without(timeOut('n0'), 'n1')),
+    read(LEADER),
+  ]),
   ...ELECTIONS,
-  after(
-    ELECTED,
-    scripted('A write, a crash and a new leader', 3, { delays: 1, crashes: 1 }, [
-      without(write('n0'), 'n2'),
-      elect(ANY),
-      read(LEADER),
-    ]),
-  ),
-  after(ELECTED, scripted('A write and a new leader', 3, { delays: 2 }, [write('n0'), elect(ANY), read(LEADER)])),
-  after(ELECTED, scripted('A leader’s second term', 5, { duplicates: 1 }, SECOND_TERM)),
-  after(
-    DIVERGED,
-    scripted('A deposed leader returns', 3, { delays: 1, crashes: 1 }, [timeOut(ANY), elect(ANY), read(LEADER)]),
-  ),
-  after(
-    ELECTED,
-    scripted('Three leaders', 3, { delays: 2 }, [write('n0'), elect('n1'), write('n1'), elect(ANY), read(LEADER)]),
-  ),
+  afterElection('A write, a crash and a new leader', 3, { delays: 1, crashes: 1 }, [
+    without(write('n0'), 'n2'),
+    elect(ANY),
+    read(LEADER),
+  ]),
+  afterElection('A write and a new leader', 3, { delays: 2 }, [write('n0'), elect(ANY), read(LEADER)]),
+  afterElection('A leader’s second term', 5, { duplicates: 1 }, SECOND_TERM),
+  afterDivergence('A deposed leader returns', 3, { delays: 1, crashes: 1 }, [timeOut(ANY), elect(ANY), read(LEADER)]),
+  afterElection('Three leaders', 3, { delays: 2 }, [write('n0'), elect('n1'), write('n1'), elect(ANY), read(LEADER)]),
 ]
 
 const STAGES: Partial<Record<ExerciseName, readonly Stage[]>> = {

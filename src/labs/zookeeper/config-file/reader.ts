@@ -52,12 +52,8 @@ function read(text: string, name: string, context: ConfigContext = {}): Result<C
   const errors: string[] = []
   for (const property of all) {
     const { key, line } = property
-    const why =
-      last.get(key) === property
-        ? key === context.ignore?.key
-          ? context.ignore.why
-          : whyNotObeyed(property)
-        : `line ${last.get(key)?.line} sets it again`
+    const ignored = key === context.ignore?.key ? context.ignore.why : whyNotObeyed(property)
+    const why = last.get(key) === property ? ignored : `line ${last.get(key)?.line} sets it again`
     const setting = Object.hasOwn(MODELLED, key) ? MODELLED[key] : isServer(property) ? 'servers' : undefined
     const value = setting === undefined || why !== null ? null : valueOf(property, setting, tick)
     if (setting === undefined || value === null) left.push({ key, line, why: why ?? misspelling(key) })

@@ -22,10 +22,8 @@ export function logRows(logs: readonly (readonly Zxid[])[], most: number): Map<Z
  * has a history, so the snapshots get the first row.
  */
 export function pictureRows(servers: readonly Pick<ServerView, 'log' | 'snapshot'>[], most: number) {
-  const rows = logRows(
-    servers.map(({ log }) => log.map(({ zxid }) => zxid)),
-    most,
-  )
+  const logs = servers.map(({ log }) => log.map(({ zxid }) => zxid))
+  const rows = logRows(logs, most)
   const shown = servers.flatMap(({ log }) => log).filter(({ zxid, committed }) => committed && rows.has(zxid))
   const hasSnapshots =
     Math.max(-1, ...rows.values()) < most - 1 &&

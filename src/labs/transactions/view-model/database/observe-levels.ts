@@ -40,12 +40,8 @@ export function sentPlan(world: World<Database>): StatementOrder | null {
 type Isolation = Pick<Rules, 'method' | 'level'>
 
 export function replayAt(plan: StatementOrder, isolation: Isolation, config: TransactionsConfig, run?: Versioned) {
-  const { store, turns, events } = replay(
-    plan,
-    { ...isolation, overrideLevel: true, trigger: config.trigger },
-    config,
-    run,
-  )
+  const rules = { ...isolation, overrideLevel: true, trigger: config.trigger }
+  const { store, turns, events } = replay(plan, rules, config, run)
   return { store, turns, history: remember(emptyHistory(initialRows(openStore(config, run))), events, plan.length) }
 }
 
