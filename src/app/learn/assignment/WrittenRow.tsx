@@ -3,7 +3,7 @@ import { MAX_WRITTEN_ANSWER, type WrittenTask } from '../../../assignments/writt
 import { plural } from '../../../kit/text.ts'
 import { TextField } from '../../../ui/controls/TextField.tsx'
 import { Icon } from '../../../ui/icons.tsx'
-import { TaskPicture } from '../../frame/catalogue/Sheet.tsx'
+import { TaskPicture } from '../../frame/catalogue/sheet-parts.tsx'
 import { withWrittenText, writtenTextOf } from './kept-work.ts'
 import { record, useWork } from './work.ts'
 import { WrittenText } from './WrittenText.tsx'

@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react'
 import { LinkButton, PrimaryButton } from '../../../ui/controls/buttons.tsx'
-import { Meter, sheetElement } from '../../frame/catalogue/Sheet.tsx'
+import { Meter, sheetElement } from '../../frame/catalogue/sheet-parts.tsx'
 import { isRead, useProgress } from '../lesson/progress.ts'
 import { course } from '../../frame/catalogue/lessons.ts'
 import { nextLesson, openEntry } from './open-entry.ts'

@@ -1,5 +1,5 @@
 import { LinkButton, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
-import { Meter } from '../../frame/catalogue/Sheet.tsx'
+import { Meter } from '../../frame/catalogue/sheet-parts.tsx'
 import { keptWork, markOf } from '../assignment/kept-work.ts'
 import { CardView, Level, State } from '../gallery/Card.tsx'
 import { CourseFrame } from '../gallery/CourseFrame.tsx'

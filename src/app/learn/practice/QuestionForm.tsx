@@ -5,7 +5,7 @@ import { faultOf, instructionOf, isComplete, readResponse, type Responses } from
 import { plural } from '../../../kit/text.ts'
 import { blanksIn } from '../../../practice/picture/draw.ts'
 import type { Question } from '../../../practice/question.ts'
-import { sheetElement } from '../../frame/catalogue/Sheet.tsx'
+import { sheetElement } from '../../frame/catalogue/sheet-parts.tsx'
 import { kindById } from './kinds.ts'
 import { type Answering, chosenIn, inputOf, pick, verdictOf } from './answering.ts'
 import { Badge, Picture } from './Picture.tsx'

@@ -3,7 +3,7 @@ import { type AssignmentFile, type Protection, protectionOf } from '../../../ass
 import type { Secrets } from '../../../assignments/secret.ts'
 import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
-import { FileButton, Problem } from '../../frame/catalogue/Sheet.tsx'
+import { FileButton, Problem } from '../../frame/catalogue/sheet-parts.tsx'
 import { BlankQuestions, Caution, hasBlankQuestion, SecretCaution } from './Caution.tsx'
 import { hasOwnSecret } from './secrets.ts'
 import { useTeachersCopy } from './use-teachers-copy.ts'

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import type { WrittenQuestion } from '../../../assignments/written-task.ts'
-import { FileButton, Problem } from '../../frame/catalogue/Sheet.tsx'
+import { FileButton, Problem } from '../../frame/catalogue/sheet-parts.tsx'
 import { modelAnswerOf } from './saved-answers.ts'
 import { readCopies } from './saved-copies.ts'
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { LinkButton } from '../../../ui/controls/buttons.tsx'
-import { FileButton, Problem } from '../../frame/catalogue/Sheet.tsx'
+import { FileButton, Problem } from '../../frame/catalogue/sheet-parts.tsx'
 import { quotedList } from './Caution.tsx'
 import { saveAssignment } from './save-assignment.ts'
 import { readSecrets } from './saved-copies.ts'

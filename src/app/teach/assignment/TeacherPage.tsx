@@ -6,7 +6,8 @@ import { MarkView } from './mark/MarkView.tsx'
 import { type TeacherTab, useTeacherTab } from '../../core/pages/open-assignments.ts'
 import { SetView } from './set/SetView.tsx'
 import { StoredSecrets } from './StoredSecrets.tsx'
-import { Sheet, sheetElement } from '../../frame/catalogue/Sheet.tsx'
+import { Sheet } from '../../frame/catalogue/Sheet.tsx'
+import { sheetElement } from '../../frame/catalogue/sheet-parts.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
 
 const TABS: readonly { value: TeacherTab; label: string }[] = [

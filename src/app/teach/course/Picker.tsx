@@ -13,7 +13,7 @@ import { factsOf, fileOfExercise, itemOf } from '../../learn/own-course/items.ts
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { ChoiceCard } from '../assignment/set/ChoiceCard.tsx'
 import { replaceDraft } from '../assignment/set/draft.ts'
-import { FileButton } from '../../frame/catalogue/Sheet.tsx'
+import { FileButton } from '../../frame/catalogue/sheet-parts.tsx'
 import { finishedLessons, keptDrafts } from '../maker/kept-drafts.ts'
 import { addFiles, addOwn, useCourseDraft } from './draft.ts'
 import { addBuiltIn, removeItem } from './edit-weeks.ts'

@@ -17,7 +17,7 @@ import {
 } from '../../../../assignments/marks.ts'
 import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
-import { Meter } from '../../../frame/catalogue/Sheet.tsx'
+import { Meter } from '../../../frame/catalogue/sheet-parts.tsx'
 import { useMarking } from './mark-state.ts'
 import { MarkedQuestion } from './ModelAnswer.tsx'
 import { openRun } from './open-run.ts'

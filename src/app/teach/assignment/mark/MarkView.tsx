@@ -13,7 +13,7 @@ import { builtInExercises, catalogue } from '../../../learn/assignment/catalogue
 import { saveBackup } from '../../../frame/storage/save-backup.ts'
 import { savedCopies } from '../secrets.ts'
 import { useDraft } from '../set/draft.ts'
-import { FileButton, Problem } from '../../../frame/catalogue/Sheet.tsx'
+import { FileButton, Problem } from '../../../frame/catalogue/sheet-parts.tsx'
 import { markFiles } from './add-files.ts'
 import { type MarkChoices, useMarking } from './mark-state.ts'
 import { markAgain, markWith, restoreTable, startNewTable } from './table.ts'

@@ -1,7 +1,7 @@
 import { MAX_DESCRIPTION, type WrittenFigure } from '../../../../assignments/written-task.ts'
 import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { TextField } from '../../../../ui/controls/TextField.tsx'
-import { FileButton, Problem } from '../../../frame/catalogue/Sheet.tsx'
+import { FileButton, Problem } from '../../../frame/catalogue/sheet-parts.tsx'
 
 interface FigureFieldProps {
   figure: WrittenFigure | undefined
