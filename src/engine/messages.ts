@@ -48,11 +48,20 @@ import type { Action } from '../features/script/script-command.ts'
  * requests that produce a frame, and each frame carries the last one it reflects.
  */
 export type ToEngine =
+  | (FrameRequest & { run: number; turn: number; window: Window })
+  | JobMessage
+  | { type: 'ask'; run: number; id: number; question: Question }
+  | { type: 'cancel'; id: number }
+  /** Opens a server in all later frames, or none. */
+  | { type: 'choose'; choice: ServerChoice | undefined }
+  /** After `compare`, moves both runs one event forward or back. */
+  | { type: 'stride'; run: number; from: Pair<Place>; by: 1 | -1 }
+
+/** The requests that produce a frame. */
+type FrameRequest =
   /** Opens a run at an instant. Script parts become commands when their time comes or their condition holds. */
   | {
       type: 'open'
-      run: number
-      turn: number
       value: AnyRun
       script: Script
       fired: readonly Fired[]
@@ -64,7 +73,6 @@ export type ToEngine =
       stopAtPart?: number
       /** The other branches and the current branch's name. */
       tree?: Tree
-      window: Window
     }
   /**
    * Shows the state after everything up to and including `at`. Only the latest request counts.
@@ -73,58 +81,36 @@ export type ToEngine =
    * - `waitBefore` stops right before that part, so that a presenter can trigger it.
    * - `steps` stops at that step count, for a known moment.
    */
-  | {
-      type: 'show'
-      run: number
-      turn: number
-      at: Micros
-      window: Window
-      stopAtViolation?: boolean
-      stopAtPart?: number
-      waitBefore?: number
-      steps?: number
-    }
+  | { type: 'show'; at: Micros; stopAtViolation?: boolean; stopAtPart?: number; waitBefore?: number; steps?: number }
   /** Resends the current frame for another window. */
-  | { type: 'look'; run: number; turn: number; window: Window }
+  | { type: 'look' }
   /** Moves one step forward or back. */
-  | { type: 'step'; run: number; turn: number; by: 1 | -1; window: Window }
+  | { type: 'step'; by: 1 | -1 }
   /** Applies a command at a moment and discards the future. `also` is applied right after it and undone with it. */
   | {
       type: 'command'
-      run: number
-      turn: number
       /** Null means right after the previous command, whose frame has not arrived yet. */
       at: Moment | null
       command: Command<LabTypes>
       also?: readonly Command<LabTypes>[]
       /** Saves the discarded future as a branch, because the user has seen it. */
       keeps?: boolean
-      window: Window
     }
   /** Replaces the run's commands, as one step of undo. Shows the instant `at`, and plays on up to `reached`. */
-  | {
-      type: 'rewrite'
-      run: number
-      turn: number
-      commands: AnyRun['commands']
-      at: Micros
-      reached: Micros
-      window: Window
-    }
+  | { type: 'rewrite'; commands: AnyRun['commands']; at: Micros; reached: Micros }
   /** Undoes the last unscripted command. */
-  | { type: 'undo'; run: number; turn: number; window: Window }
-  | { type: 'redo'; run: number; turn: number; window: Window }
+  | { type: 'undo' }
+  | { type: 'redo' }
   /** Switches to another branch at the same instant. */
-  | { type: 'switch'; run: number; turn: number; branch: number; window: Window }
+  | { type: 'switch'; branch: number }
   /** Deletes or renames a branch. Null means the current one. */
-  | { type: 'prune'; run: number; turn: number; branch: number; window: Window }
-  | { type: 'rename'; run: number; turn: number; branch: number | null; name: string; window: Window }
+  | { type: 'prune'; branch: number }
+  | { type: 'rename'; branch: number | null; name: string }
   /** Undoes the deletion of a branch, but never a command. */
-  | { type: 'restore'; run: number; turn: number; window: Window }
-  | { type: 'ask'; run: number; id: number; question: Question }
-  | { type: 'cancel'; id: number }
-  /** Opens a server in all later frames, or none. */
-  | { type: 'choose'; choice: ServerChoice | undefined }
+  | { type: 'restore' }
+
+/** The messages that start background work, which is independent of the displayed run. */
+export type JobMessage =
   /** Runs one setup with the seeds in [`from`, `to`) and reports each result when it is ready. */
   | { type: 'survey'; run: number; job: SurveyJob; from: number; to: number }
   /** Runs a range of a hunt's seeds, or shrinks one seed. The reply is one `hunted`. */
@@ -141,8 +127,6 @@ export type ToEngine =
   | { type: 'mark'; run: number; job: MarkJob }
   /** Executes two runs in lockstep and reports their first difference and their metrics. */
   | { type: 'compare'; run: number; job: CompareJob }
-  /** After `compare`, moves both runs one event forward or back. */
-  | { type: 'stride'; run: number; from: Pair<Place>; by: 1 | -1 }
 
 export type AnyRun = Run<LabTypes>
 export type AnyEvent = Event<LabTypes>

@@ -7,21 +7,12 @@ import type { Timeline } from '../timeline/timeline.ts'
 import { traceOf } from '../explain/trace.ts'
 
 /** Questions that are answered without moving the timeline. */
-type PlainQuestion = Extract<
-  Question,
-  {
-    type:
-      | 'fingerprint'
-      | 'overview'
-      | 'trace'
-      | 'outcome'
-      | 'why'
-      | 'questions'
-      | 'message'
-      | 'bytes'
-      | TestQuestion['type']
-  }
->
+type PlainQuestion =
+  | TestQuestion
+  | Extract<
+      Question,
+      { type: 'fingerprint' | 'overview' | 'trace' | 'outcome' | 'why' | 'questions' | 'message' | 'bytes' }
+    >
 
 /** Answers at once, or returns a promise if code has to load first. */
 export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer | Promise<Answer> {

@@ -1,19 +1,12 @@
 // The parts of the engine that load on first use.
 import { must } from '../../base/assert.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import type { Answer, Question, TrialJob } from '../messages.ts'
+import type { Answer, JobMessage, Question, TrialJob } from '../messages.ts'
 import type { Timeline } from '../timeline/timeline.ts'
+import type { Host } from './job.ts'
 import type { Search } from './task.ts'
 
 export const tellStep = async (timeline: Timeline) => (await import('../rules/tell-step.ts')).tellStep(timeline)
-
-export async function replayCuts(timeline: Timeline): Promise<(steps: number) => Answer | null> {
-  const replay = await (await import('../diagram/cut-replay.ts')).replayForCuts(timeline)
-  return (steps) => {
-    const history = replay(steps)
-    return history && { type: 'cuts', history }
-  }
-}
 
 /** The questions that playback, *Timeline*, *Metrics* and a drag ask again and again. */
 export type FoundQuestion = Extract<Question, { type: 'lanes' | 'stretch' | 'metrics' | 'move' }>
@@ -52,7 +45,9 @@ export const loadFinder = (lab: AnyLab, type: FoundQuestion['type']) => FINDERS[
 export const loadTrials = async ({ lab }: Timeline, job: TrialJob) =>
   await (await import('../what-if/trial-stream.ts')).streamTrials(lab, job)
 
-export const loadJobs = async () => await import('./job.ts')
+export const beginJob = async (message: JobMessage, host: Host) =>
+  await (await import('./job.ts')).beginJob(message, host)
+
 export const loadOpener = async (timeline: Timeline) =>
   await (await import('../rules/server-opener.ts')).ServerOpener.of(timeline)
 
@@ -67,18 +62,36 @@ export async function loadSearch(timeline: Timeline, question: Extract<Question,
   return new (await import('../rules/decision-search.ts')).DecisionSearch(timeline, question)
 }
 
-export async function replayActions(
+/** Begins the work on a question that a replay answers. It then goes on in slices. */
+export async function loadReplay(
   timeline: Timeline,
-  question: Extract<Question, { type: 'outline' | 'outcomes' | 'summary' | 'test' }>,
-) {
-  if (question.type === 'outline')
-    return await import('../pace/find-outline.ts').then(
-      ({ lookForOutline }) => lookForOutline(timeline, question),
-      // Offline, a scenario still plays, at a constant speed.
-      () => () => ({ type: 'outline', outline: null }) as const,
-    )
-  if (question.type === 'summary') return await (await import('../pace/summary.ts')).lookForSummary(timeline, question)
-  return question.type === 'test'
-    ? await (await import('../test-export/write-test.ts')).lookForTest(timeline, question.replay, question.titles)
-    : await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, question.replay)
+  question: Extract<Question, { type: 'cuts' | 'result' | 'outline' | 'outcomes' | 'summary' | 'test' }>,
+): Promise<(steps: number) => Answer | null> {
+  switch (question.type) {
+    case 'cuts': {
+      const replay = await (await import('../diagram/cut-replay.ts')).replayForCuts(timeline)
+      return (steps) => {
+        const history = replay(steps)
+        return history && { type: 'cuts', history }
+      }
+    }
+    case 'result':
+      return (await import('../script/look-ahead.ts')).lookAhead(timeline, question.script, question.watch)
+    case 'outline':
+      return await import('../pace/find-outline.ts').then(
+        ({ lookForOutline }) => lookForOutline(timeline, question),
+        // Offline, a scenario still plays, at a constant speed.
+        () => () => ({ type: 'outline', outline: null }) as const,
+      )
+    case 'outcomes':
+      return await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, question.replay)
+    case 'summary':
+      return await (await import('../pace/summary.ts')).lookForSummary(timeline, question)
+    case 'test':
+      return await (await import('../test-export/write-test.ts')).lookForTest(
+        timeline,
+        question.replay,
+        question.titles,
+      )
+  }
 }

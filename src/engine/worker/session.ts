@@ -5,19 +5,17 @@ import { answerPlain } from './answers.ts'
 import { change, type Change } from '../timeline/change.ts'
 import { brokenBy } from './broken.ts'
 import type { Comparer } from '../compare/comparer.ts'
-import type { Job, JobMessage } from './job.ts'
-import type { Answer, FromEngine, Question, ToEngine, ToldStep, TrialJob } from '../messages.ts'
+import type { Answer, FromEngine, JobMessage, Question, ToEngine, ToldStep, TrialJob } from '../messages.ts'
 import { goOn, recallTask, showTask, stopOf, type Task } from './task.ts'
 import {
+  beginJob,
   type Finder,
   type FoundQuestion,
   loadFinder,
-  loadJobs,
   loadOpener,
+  loadReplay,
   loadSearch,
   loadTrials,
-  replayCuts,
-  replayActions,
   tellStep,
 } from './on-demand.ts'
 import { type Stop, FrameSender } from './frame-sender.ts'
@@ -116,29 +114,15 @@ export class Session {
 
   #take(message: ToEngine): void {
     if ('turn' in message) this.#turn = message.turn
-    if (message.type === 'cancel') {
-      this.#cancel(message.id)
-      return
-    }
-    if (message.type === 'choose') {
-      this.#choice = message.choice
-      return
-    }
-    if (message.type === 'open') {
-      this.#open(message)
-      return
-    }
-    if (isJob(message)) {
-      this.#begin(loadJobs().then(({ beginJob }) => beginJob(message, this.#labs, this.#clock, this.#post)))
-      return
-    }
-    if (message.type === 'stride') {
+    if (message.type === 'cancel') this.#cancel(message.id)
+    else if (message.type === 'choose') this.#choice = message.choice
+    else if (message.type === 'open') this.#open(message)
+    else if (message.type === 'stride') {
       const { run, from, by } = message
       this.#post({ type: 'strode', run, by, stride: this.#comparer?.stride(from, by) ?? null })
-      return
-    }
-    const timeline = this.#timeline
-    if (timeline !== null && message.run >= this.#run) this.#takeOf(timeline, message)
+    } else if (message.type === 'ask' || 'turn' in message) {
+      if (this.#timeline !== null && message.run >= this.#run) this.#takeOf(this.#timeline, message)
+    } else this.#begin(message)
   }
 
   #takeOf(timeline: Timeline, message: OfRun): void {
@@ -195,8 +179,8 @@ export class Session {
     })
   }
 
-  #begin(coming: Promise<Job>): void {
-    this.#await(coming, (job) => {
+  #begin(message: JobMessage): void {
+    this.#await(beginJob(message, { labs: this.#labs, clock: this.#clock, post: this.#post }), (job) => {
       this.#comparer = job.comparer ?? null
       this.#task = { type: 'job', job }
     })
@@ -224,22 +208,16 @@ export class Session {
       case 'move':
         this.#askFinder(timeline, id, question)
         return
-      case 'cuts':
-        this.#await(replayCuts(timeline), (next) => this.#replays.push({ id, goOn: next }))
-        return
       case 'trials':
         this.#askTrials(timeline, id, question.job)
         return
+      case 'cuts':
+      case 'result':
       case 'outline':
       case 'outcomes':
       case 'summary':
       case 'test':
-        this.#await(replayActions(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
-        return
-      case 'result':
-        this.#await(import('../script/look-ahead.ts'), ({ lookAhead }) =>
-          this.#replays.push({ id, goOn: lookAhead(timeline, question.script, question.watch) }),
-        )
+        this.#await(loadReplay(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
         return
       case 'branch': {
         const branch = timeline.branches.tree.branches.find((one) => one.id === question.id)
@@ -360,12 +338,11 @@ export class Session {
   }
 
   #cancel(id: number): void {
-    if (this.#task?.type === 'job') this.#task.job.cancel?.()
-    const isSearch = this.#task?.type === 'until' || this.#task?.type === 'jump'
-    if (this.#task === null || !isSearch || !('id' in this.#task) || this.#task.id !== id) return
-    const { window } = this.#task
+    const task = this.#task
+    if (task?.type === 'job') task.job.cancel?.()
+    if ((task?.type !== 'until' && task?.type !== 'jump') || task.id !== id) return
     this.#interrupt()
-    if (this.#timeline !== null) this.#show(this.#timeline, window)
+    if (this.#timeline !== null) this.#show(this.#timeline, task.window)
   }
 
   #break(error: unknown): void {
@@ -375,18 +352,6 @@ export class Session {
     this.#post(brokenBy(error, this.#run, at))
   }
 }
-
-const isJob = (message: ToEngine): message is JobMessage => JOBS.has(message.type)
-const JOBS: ReadonlySet<ToEngine['type']> = new Set<JobMessage['type']>([
-  'survey',
-  'hunt',
-  'search',
-  'compare',
-  'study',
-  'test',
-  'mark',
-  'whatIf',
-])
 
 /** Messages about the displayed run. */
 type OfRun = Exclude<ToEngine, JobMessage | { type: 'open' | 'cancel' | 'choose' | 'stride' }>
