@@ -1,5 +1,5 @@
 import { toMs } from '../../base/units.ts'
-import { type Condition, parseCondition } from '../../features/conditions/condition.ts'
+import { validCondition } from '../../features/conditions/condition.ts'
 import type { ScriptCommand } from '../../features/script/script.ts'
 import { withOwnCommand } from '../../files/comparison/sided-beats.ts'
 import type { SidedTask } from '../../files/comparison/sides-schema.ts'
@@ -53,7 +53,7 @@ function checkWrongMoves(run: SidedRun, steps: readonly SidedStep[], index: numb
 const holdsOn =
   (lines: readonly Timeline[]): Holds =>
   (when, side) =>
-    lines.every((line, k) => (side ?? k) !== k || line.holds(conditionOf(line, when)))
+    lines.every((line, k) => (side ?? k) !== k || line.holds(validCondition(line.lab, when)))
 
 const timelinesOf = ({ sides }: SidedRun, way?: { task: SidedTask; command: ScriptCommand }): Timeline[] =>
   sides.map(({ lab, scenario: { run, script } }) => {
@@ -69,7 +69,7 @@ function findingsAt(steps: readonly SidedStep[], index: number, lines: readonly 
     ...(steps[index]?.check ?? []).map(({ when, side }) => ({
       text: `Step ${index + 1} says: ${when}`,
       ok: holds(when, side),
-      vacuous: lines.flatMap((line, k) => ((side ?? k) === k ? vacuities(line, conditionOf(line, when)) : [])),
+      vacuous: lines.flatMap((line, k) => ((side ?? k) === k ? vacuities(line, validCondition(line.lab, when)) : [])),
     })),
     ...steps.flatMap(({ questions }, i) =>
       questions.filter(({ by }) => by === index).map((one) => answered(one, i, holds)),
@@ -85,10 +85,4 @@ function answered({ ask, choices, answer }: Question, step: number, holds: Holds
   const written = answer === null || answer === right[0] ? '' : `, and the file says ${answer}`
   const text = `Step ${step + 1} asks: ${ask} The run answers ${right.join(' and ') || 'none of the choices'}${written}`
   return { text, ok: right.length === 1 && written === '' }
-}
-
-function conditionOf(line: Timeline, when: string): Condition {
-  const read = parseCondition(line.lab, when)
-  if (!read.ok) throw new TypeError(read.error)
-  return read.value
 }

@@ -1,5 +1,5 @@
 import type { LabTypes, World } from '../../kernel/types.ts'
-import { type Answers, type Condition, holds, parseCondition } from '../../features/conditions/condition.ts'
+import { type Answers, type Condition, holds, validCondition } from '../../features/conditions/condition.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import type { Seen } from '../../features/definition/parts/predicate.ts'
 import type { Claim, Expectation } from '../../features/script/script.ts'
@@ -106,9 +106,7 @@ export class Expectations {
 
 function watch(lab: AnyLab, claim: Claim): Watched {
   if (claim.type !== 'clause') return { type: claim.type, parts: claim.parts.map((part) => watch(lab, part)) }
-  const read = parseCondition(lab, claim.condition)
-  if (!read.ok) throw new TypeError(`an expectation that was read before cannot be read: ${read.error}`)
-  return { type: 'clause', clause: claim, condition: read.value, decided: null }
+  return { type: 'clause', clause: claim, condition: validCondition(lab, claim.condition), decided: null }
 }
 
 const clausesOf = (watched: Watched): Clause[] =>

@@ -1,5 +1,4 @@
-import { must } from '../../base/assert.ts'
-import { parseCondition } from '../../features/conditions/condition.ts'
+import { validCondition } from '../../features/conditions/condition.ts'
 import type { Script, Watch, Foreseen } from '../../features/script/script.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -9,8 +8,8 @@ export function* playToResult(timeline: Timeline, watch: Watch): Generator<void,
   const { results, afterParts, endPart = Infinity, until, isRetry = false } = watch
   const waiting = new Set(
     results.map(({ when, delay }, index) => {
-      const read = when === null ? null : parseCondition(timeline.lab, when)
-      return { index, delay, condition: read && must(read.ok ? read.value : null, `a valid condition: ${when}`) }
+      const condition = when === null ? null : validCondition(timeline.lab, when)
+      return { index, delay, condition }
     }),
   )
   const begun = timeline.moment.at

@@ -3,7 +3,7 @@ import type { Micros } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes, OperationId } from '../../kernel/types.ts'
-import { type Answers, type Condition, holds, parseCondition } from '../../features/conditions/condition.ts'
+import { type Answers, type Condition, holds, validCondition } from '../../features/conditions/condition.ts'
 import type { Known } from '../../features/conditions/condition-names.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import type { Fired, Script, ScriptCommand, ScriptPart } from '../../features/script/script.ts'
@@ -47,8 +47,8 @@ export class ScriptRunner {
     this.#chronicle = chronicle
     this.#parts = script.map((part) => ({
       part,
-      condition: this.#readCondition(part.when),
-      unless: this.#readCondition(part.unless ?? null),
+      condition: part.when === null ? null : validCondition(lab, part.when),
+      unless: part.unless == null ? null : validCondition(lab, part.unless),
     }))
     this.fired = fired.slice()
     for (const { names } of this.fired) chronicle.name(names ?? {})
@@ -178,12 +178,5 @@ export class ScriptRunner {
     return sim.commandsDone === sim.commandCount || (at !== null && when === null && commands.length === 0)
       ? next
       : null
-  }
-
-  #readCondition(text: string | null): Condition | null {
-    if (text === null) return null
-    const read = parseCondition(this.#lab, text)
-    assert(read.ok, `a condition that was read before cannot be read: ${text}`)
-    return read.value
   }
 }

@@ -1,4 +1,3 @@
-import { must } from '../../base/assert.ts'
 import { toMs } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
@@ -6,7 +5,7 @@ import { serverCount } from '../../features/definition/setup.ts'
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import type { Question, Step, Task } from '../../files/scenario/steps.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-import { parseCondition } from '../../features/conditions/condition.ts'
+import { validCondition } from '../../features/conditions/condition.ts'
 import { type CutBeat, cutProblem } from '../../features/cuts/cut-beat.ts'
 import { replayForCuts } from '../diagram/cut-replay.ts'
 import type { ServerChoice } from '../../features/rules/opened-server.ts'
@@ -107,18 +106,11 @@ export async function judgeOpened(timeline: Timeline, choice: ServerChoice, kind
 
 function judge(timeline: Timeline, { ask, choices, answer }: Question, step: string): { text: string; ok: boolean } {
   if (choices[0]?.when === null) return { text: `${step} asks: ${ask} The file answers ${answer}`, ok: true }
-  const right = rightChoices(timeline, choices)
+  const right = choices.flatMap(({ text, when }) => (when !== null && holds(timeline, when) ? [text] : []))
   const said = right.length === 0 ? 'none of the choices' : right.join(' and ')
   const written = answer === null || answer === right[0] ? '' : `, and the file says ${answer}`
   return { text: `${step} asks: ${ask} The run answers ${said}${written}`, ok: right.length === 1 && written === '' }
 }
 
-/** The choices that are right at the timeline's current moment. */
-function rightChoices(timeline: Timeline, choices: Question['choices']): string[] {
-  return choices.flatMap(({ text, when }) => (when !== null && holds(timeline, when) ? [text] : []))
-}
-
-export function holds(timeline: Timeline, condition: string): boolean {
-  const read = parseCondition(timeline.lab, condition)
-  return timeline.holds(must(read.ok ? read.value : null, `a condition that was read before: ${condition}`))
-}
+export const holds = (timeline: Timeline, condition: string): boolean =>
+  timeline.holds(validCondition(timeline.lab, condition))

@@ -1,3 +1,4 @@
+import { broken } from '../../base/assert.ts'
 import { asWord, unquoted } from '../../base/typed/quotes.ts'
 import { LogicReader } from './logic-reader.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
@@ -35,6 +36,12 @@ export function parseCondition(lab: AnyLab, text: string): Result<Condition> {
   if (!found.ok) return found
   const rest = reader.peek()
   return rest === undefined ? found : fail(`unexpected “${rest}” in “${text}”`)
+}
+
+/** Parses a condition that was validated when its file was read. */
+export function validCondition(lab: AnyLab, text: string): Condition {
+  const read = parseCondition(lab, text)
+  return read.ok ? read.value : broken(`a condition that was read before cannot be read: ${read.error}`)
 }
 
 export function holds(
