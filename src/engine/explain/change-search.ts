@@ -1,3 +1,4 @@
+import { inSlices, type Work } from '../pace/work.ts'
 import type { Micros } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { arrivalText } from '../../features/narration/why-words.ts'
@@ -12,9 +13,6 @@ import { Spy } from './spy.ts'
 const MAY_CHANGE = ['commanded', 'completed', 'sent', 'delivered', 'lost', 'expired', 'noted'] as const
 const SLICE = 100
 
-/** Yields the work done, in steps. */
-type Work<T> = Generator<number, T>
-
 /**
  * The buttons beside *Play*. They go from phase to phase of the user's action, and otherwise to an event that changes
  * something. If only routine lies ahead, *Forward* goes to its next message or timer.
@@ -23,9 +21,10 @@ export class ChangeSearch {
   /** False if it ends at a phase or a headline, which speak for themselves. */
   isTold = true
   readonly target: Micros
+  /** Searches about `steps` more steps. Returns whether it found something, or null if it is not finished. */
+  readonly goOn: (steps: number) => boolean | null
   readonly #timeline: Timeline
   readonly #narrator: Narrator | undefined
-  readonly #work: Work<boolean>
   /** The future is searched on copies, so that the run reaches no further than the user has seen. */
   #searched: Timeline
 
@@ -34,21 +33,11 @@ export class ChangeSearch {
     this.#timeline = this.#searched = timeline
     this.#narrator = narrator
     this.target = timeline.moment.at + (by === 1 ? limit : 0)
-    this.#work = by === 1 ? this.#forward(limit) : this.#back()
+    this.goOn = inSlices(by === 1 ? this.#forward(limit) : this.#back())
   }
 
   get at(): Micros {
     return this.#searched.moment.at
-  }
-
-  /** Searches about `steps` more steps. Returns whether it found something, or null if it is not finished. */
-  goOn(steps: number): boolean | null {
-    for (let done = 0; done < steps;) {
-      const step = this.#work.next()
-      if (step.done === true) return step.value
-      done += step.value
-    }
-    return null
   }
 
   *#forward(limit: Micros): Work<boolean> {

@@ -1,10 +1,11 @@
+import { inSlices, type Work } from '../pace/work.ts'
 import { validCondition } from '../../features/conditions/condition.ts'
 import type { Script, Watch, Foreseen } from '../../features/script/script.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 
 /** Plays on to the first of the results. Yields after each step, so that the caller can work in slices. */
-export function* playToResult(timeline: Timeline, watch: Watch): Generator<void, Foreseen | null> {
+export function* playToResult(timeline: Timeline, watch: Watch): Work<Foreseen | null> {
   const { results, afterParts, endPart = Infinity, until, isRetry = false } = watch
   const waiting = new Set(
     results.map(({ when, delay }, index) => {
@@ -24,7 +25,7 @@ export function* playToResult(timeline: Timeline, watch: Watch): Generator<void,
       waiting.delete(one)
       if (timeline.moment.at + one.delay < first.at) first = { index: one.index, at: timeline.moment.at + one.delay }
     }
-    yield
+    yield 1
   } while (timeline.stepForward(Math.min(first.at, until)))
   const [lasting] = leftOver
   // It explains the action better than a result without a condition, which catches all others.
@@ -39,15 +40,9 @@ export function* playToResult(timeline: Timeline, watch: Watch): Generator<void,
 export function lookAhead(shown: Timeline, script: Script, watch: Watch) {
   const { lab, fired, moment } = shown
   const copy = new Timeline(lab, shown.run(), { script, fired, recorders, spacing: 0 })
-  const playing = (function* () {
-    while (copy.moment.steps < moment.steps && copy.stepForward()) yield
-    return yield* playToResult(copy, watch)
-  })()
-  return (steps: number): { type: 'result'; found: Foreseen | null } | null => {
-    for (let i = 0; i < steps; i++) {
-      const { done, value } = playing.next()
-      if (done === true) return { type: 'result', found: value }
-    }
-    return null
+  function* play(): Work<{ type: 'result'; found: Foreseen | null }> {
+    while (copy.moment.steps < moment.steps && copy.stepForward()) yield 1
+    return { type: 'result', found: yield* playToResult(copy, watch) }
   }
+  return inSlices(play())
 }
