@@ -49,7 +49,7 @@ function ownAnswers({ lab, ledger, chronicle, seq }: Timeline, isOverdue: boolea
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth']
 const ENDINGS = ['th', 'st', 'nd', 'rd']
 
-const ordinalOf = (n: number): string =>
+export const ordinalOf = (n: number): string =>
   ORDINALS[n - 1] ?? `${n}${(Math.floor(n / 10) % 10 !== 1 && ENDINGS[n % 10]) || 'th'}`
 
 /** A prefix such as `second ` for each request that its client makes several times. It is empty for the others. */

@@ -1,3 +1,4 @@
+import { ordinalOf } from '../outcome/answers.ts'
 import { who, whoAll } from '../../base/names.ts'
 import { same } from '../../check/plain.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
@@ -36,16 +37,7 @@ const omissions = (run: Run<LabTypes>, describe: Describe, omitsOf = indicesOf):
 /** Tells clicks with the same words apart: `the crash of n2 (the second time)`. */
 function numbered(click: Click & { label: string }, all: readonly (Click & { label: string })[]): string {
   const alike = all.filter(({ label }) => label === click.label)
-  return alike.length > 1 ? `${click.label} (the ${ordinal(alike.indexOf(click))} time)` : click.label
-}
-
-const ORDINALS = ['first', 'second', 'third']
-const ENDINGS = ['th', 'st', 'nd', 'rd']
-
-function ordinal(index: number): string {
-  const n = index + 1
-  const isTeen = Math.floor(n / 10) % 10 === 1
-  return ORDINALS[index] ?? `${n}${(isTeen ? undefined : ENDINGS[n % 10]) ?? 'th'}`
+  return alike.length > 1 ? `${click.label} (the ${ordinalOf(alike.indexOf(click) + 1)} time)` : click.label
 }
 
 type Model = WhatIfModel<LabTypes> | undefined
@@ -138,7 +130,7 @@ function cutText(run: Run<LabTypes>, cut: Cut, ids: readonly string[], servers: 
     return `the cut between ${whoAll(ids).join(' and ')}`
   if (ids.length > 0 && ids.length < servers.length) return `cutting ${namesOf(run, ids)} off`
   const cuts = clicksIn(run).flatMap(({ group: [first] }) => (first?.type === 'cut' ? first : []))
-  return cuts.length > 1 ? `your ${ordinal(cuts.indexOf(cut))} cut` : 'the network cut'
+  return cuts.length > 1 ? `your ${ordinalOf(cuts.indexOf(cut) + 1)} cut` : 'the network cut'
 }
 
 type Cut = Extract<Command<LabTypes>, { type: 'cut' }>
