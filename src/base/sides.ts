@@ -122,8 +122,11 @@ export function withClients(processes: Processes, pairs: readonly Link[]): Link[
 }
 
 /** The links from each of these to each of those. */
-export const pairsFrom = (these: Ids, those: Ids): Link[] =>
-  these.flatMap((from) => those.flatMap((to) => (from === to ? [] : { from, to })))
+export function pairsFrom(these: Ids, those: Ids): Link[] {
+  const links: Link[] = []
+  for (const from of these) for (const to of those) if (to !== from) links.push({ from, to })
+  return links
+}
 
 /** All links, both ways, between different groups. */
 export const pairsAcross = (groups: readonly Ids[]): Link[] =>

@@ -8,7 +8,7 @@ import type { AnyLab } from '../definition/definition.ts'
 import type { Verb } from '../definition/parts/verb.ts'
 import { readFire, readHold, readLoss, readMessageCommand, readReorder, readWay } from './message-verbs.ts'
 import type { ScriptCommand } from './script.ts'
-import { MOST_CUT_LINKS } from '../../base/sides.ts'
+import { MOST_CUT_LINKS, pairsFrom } from '../../base/sides.ts'
 import { serverAt, splitNames } from '../sites/own-names.ts'
 import { hasSites } from '../sites/sites.ts'
 import {
@@ -281,33 +281,17 @@ function readMove(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<C
 
 /** All links between two groups, in both directions, including the servers' co-located clients. */
 export function linksBetween(left: readonly ProcessId[], right: readonly ProcessId[], world: Placed): Link[] {
-  const { processes } = world
-  const a = withClients(left, processes)
-  const b = withClients(right, processes)
-  return [...eachTo(a, b), ...eachTo(b, a)]
-}
-
-/** The links from one group to another, in one direction. */
-function linksFrom(left: readonly ProcessId[], right: readonly ProcessId[], world: Placed): Link[] {
-  const { processes } = world
-  return eachTo(withClients(left, processes), withClients(right, processes))
+  const a = withClients(left, world)
+  const b = withClients(right, world)
+  return [...pairsFrom(a, b), ...pairsFrom(b, a)]
 }
 
 type Placed = { readonly processes: readonly { id: ProcessId; beside?: ProcessId | null }[] }
 
-function withClients(ids: readonly ProcessId[], processes: Placed['processes']): ProcessId[] {
-  const all = ids.slice()
-  for (const { id, beside } of processes) {
-    if (beside && ids.includes(beside) && !ids.includes(id)) all.push(id)
-  }
-  return all
-}
-
-function eachTo(froms: readonly ProcessId[], tos: readonly ProcessId[]): Link[] {
-  const links: Link[] = []
-  for (const from of froms) for (const to of tos) if (to !== from) links.push({ from, to })
-  return links
-}
+const withClients = (ids: readonly ProcessId[], { processes }: Placed): ProcessId[] => [
+  ...ids,
+  ...processes.filter(({ id, beside }) => beside && ids.includes(beside) && !ids.includes(id)).map(({ id }) => id),
+]
 
 function isolation(process: ProcessId, world: World<LabTypes>): Link[] {
   const others = world.processes.filter((p) => p.id !== process && p.beside === undefined).map((p) => p.id)
@@ -325,5 +309,6 @@ function readLinks<Made>(
   const sides = readSides(lab, text, world)
   if (!sides.ok) return fail(`${verb}: ${sides.error}`)
   const [left = [], right = []] = sides.value
-  return ok(make(text.includes('>') ? linksFrom(left, right, world) : linksBetween(left, right, world)))
+  if (text.includes('>')) return ok(make(pairsFrom(withClients(left, world), withClients(right, world))))
+  return ok(make(linksBetween(left, right, world)))
 }

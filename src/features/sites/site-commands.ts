@@ -1,3 +1,4 @@
+import { idsOf } from '../narration/list-of.ts'
 import type { Link, ProcessId, Status } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import { serversAt, type Sited, siteOf } from './sites.ts'
@@ -31,9 +32,7 @@ function linksOut({ processes }: Sited, site: number, reaches: (other?: number) 
   const all = processes.toSorted((a, b) => Number(a.role === 'client') - Number(b.role === 'client'))
   const here = all.filter((one) => one.site === site)
   const there = all.filter((one) => reaches(one.site))
-  const eachTo = (froms: typeof all, tos: typeof all) =>
-    froms.flatMap((from) => tos.map((to) => ({ from: from.id, to: to.id })))
-  return [...eachTo(here, there), ...eachTo(there, here)]
+  return pairsAcross([idsOf(here), idsOf(there)])
 }
 
 /** All links between two sites, in both directions. */

@@ -25,8 +25,6 @@ export function clicksIn({ commands }: Run<LabTypes>): Click[] {
 export const serversIn = ({ processes }: Pick<Run<LabTypes>['setup'], 'processes'>): ProcessId[] =>
   processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))
 
-export const linkKey = ({ from, to }: Link): string => `${from} ${to}`
-
 /** How many of these links between servers each server has. */
 export function linkCounts(links: readonly Link[], servers: readonly ProcessId[]): Map<ProcessId, number> {
   const counts = new Map(servers.map((id) => [id, 0]))

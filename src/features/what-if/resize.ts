@@ -1,8 +1,8 @@
-import { sidesOf } from '../../base/sides.ts'
+import { keyOf, sidesOf } from '../../base/sides.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
-import { actionsIn, ID_FIELDS, linkCounts, linkKey, namedIn, serversIn, targetsOf } from './actions.ts'
+import { actionsIn, ID_FIELDS, linkCounts, namedIn, serversIn, targetsOf } from './actions.ts'
 
 type Commands = readonly TimedCommand<LabTypes>[]
 
@@ -44,9 +44,9 @@ function divisionsOf({ setup: { processes }, commands }: Run<LabTypes>): Map<num
   const cuts = new Map<string, Link>()
   const divisions = new Map<number, string[][]>()
   for (const { at, command } of commands) {
-    if (command.type === 'mend') for (const link of command.links) cuts.delete(linkKey(link))
+    if (command.type === 'mend') for (const link of command.links) cuts.delete(keyOf(link))
     if (command.type !== 'cut') continue
-    for (const link of command.links) cuts.set(linkKey(link), link)
+    for (const link of command.links) cuts.set(keyOf(link), link)
     divisions.set(at, sidesOf({ processes, cuts: [...cuts.values()] }))
   }
   return divisions
@@ -101,12 +101,12 @@ function withWiderCuts(commands: Commands, servers: readonly ProcessId[], added:
       const [like] = [...linkCounts(command.links, servers)].toSorted((a, b) => a[1] - b[1])[0] ?? []
       for (const link of command.links.filter(({ from, to }) => from === like || to === like))
         copies.set(
-          linkKey(link),
+          keyOf(link),
           added.map((id) => (link.from === like ? { ...link, from: id } : { ...link, to: id })),
         )
     }
-    const links = command.links.flatMap((link) => [link, ...(copies.get(linkKey(link)) ?? [])])
-    if (command.type === 'mend') for (const link of command.links) copies.delete(linkKey(link))
+    const links = command.links.flatMap((link) => [link, ...(copies.get(keyOf(link)) ?? [])])
+    if (command.type === 'mend') for (const link of command.links) copies.delete(keyOf(link))
     return { ...timed, command: { ...command, links } }
   })
 }
