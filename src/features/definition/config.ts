@@ -43,8 +43,7 @@ export function readConfig(lab: AnyLab, fields: Record<string, unknown>, mistake
         `setup.mistakes: there is no mistake called “${name}”; expected one of ${lab.mistakes.map((m) => m.name).join(', ')}`,
       )
     }
-    for (const [key, value] of Object.entries(mistake.config))
-      config[key] = merged(config[key], value, lab.defaults.config, key)
+    Object.assign(config, withMistake(lab, config, mistake, true))
   }
   const refusal = changeRefusal(lab, lab.defaults.config, config)
   return refusal === null ? ok(config) : fail(`setup.config.${refusal}`)
@@ -178,13 +177,4 @@ function readDuration(value: unknown): Result<number> {
   return found === null
     ? fail(`expected a time with its unit, as in “1.5s” or “20ms”, found ${JSON.stringify(value)}`)
     : ok(found)
-}
-
-/** Merges records of switches, so that two mistakes that share a field both stay on. */
-function merged(now: unknown, next: unknown, defaults: Record<string, unknown>, key: string): unknown {
-  if (typeof next !== 'object' || next === null) return next
-  const changed = Object.entries(next).filter(
-    ([name, value]) => (defaults[key] as Record<string, unknown>)[name] !== value,
-  )
-  return { ...(now as object), ...Object.fromEntries(changed) }
 }
