@@ -79,9 +79,15 @@ export class LaneSpans {
       }))
   }
 
-  #begin(process: ProcessId, at: Micros, type: LaneSpan['type'], begun: number): void {
+  #begin(
+    process: ProcessId | null,
+    at: Micros,
+    type: LaneSpan['type'],
+    begun: number,
+    links: LaneSpan['links'] = [],
+  ): void {
     const ended = Number.POSITIVE_INFINITY
-    this.#open.set(process, { process, from: at, to: at, type, links: [], begun, ended })
+    this.#open.set(process, { process, from: at, to: at, type, links, begun, ended })
   }
 
   #end(process: ProcessId | null, at: Micros, seq: number): void {
@@ -98,16 +104,7 @@ export class LaneSpans {
   #cuts(world: World<LabTypes>, at: Micros, begun: number): void {
     const clients = new Set(world.processes.filter((p) => p.beside !== undefined).map((p) => p.id))
     const links = world.cuts().filter(({ from, to }) => !clients.has(from) && !clients.has(to))
-    if (links.length === 0) return
-    this.#open.set(null, {
-      process: null,
-      from: at,
-      to: at,
-      type: 'cut',
-      links,
-      begun,
-      ended: Number.POSITIVE_INFINITY,
-    })
+    if (links.length > 0) this.#begin(null, at, 'cut', begun, links)
   }
 }
 

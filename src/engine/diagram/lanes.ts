@@ -1,7 +1,7 @@
 import { withNames, who } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Event, HANDLED } from '../../kernel/event.ts'
-import type { LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
+import type { FlightView, LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import {
   carrying,
@@ -16,6 +16,8 @@ import { faultMark, LaneSpans } from './lane-spans.ts'
 
 /** The most messages in one diagram. More lines would only cover each other. */
 const MAX_LANE_MESSAGES = 3_000
+
+type Sent = Pick<FlightView<LabTypes['message']>, 'id' | 'from' | 'to' | 'message' | 'sentAt' | 'arrivesAt'>
 
 /** Collects the contents of the space-time diagram while an interval is replayed. */
 export class LaneRecorder {
@@ -40,21 +42,18 @@ export class LaneRecorder {
 
   /** Records the state at the start of the interval: the processes, their faults, and the messages in flight. */
   begin(world: World<LabTypes>): void {
-    for (const { id } of world.processes) {
-      if (!this.#wants(id)) continue
-      this.#piece(world, id, this.#from)
-    }
+    for (const { id } of world.processes) if (this.#wants(id)) this.#piece(world, id, this.#from)
     this.#spans.begin(world, this.#from, (id) => this.#wants(id))
-    for (const { id, from, to, message, sentAt, arrivesAt } of world.flights()) {
-      if (this.#wants(from) || this.#wants(to)) this.#sent(id, from, to, message, sentAt, arrivesAt)
-    }
+    for (const flight of world.flights()) if (this.#wants(flight.from) || this.#wants(flight.to)) this.#sent(flight)
   }
 
   add(event: Event<LabTypes>, world: World<LabTypes>): void {
     this.#effects.add(event, world)
     if (!this.#isAbout(event)) return
-    if (event.type === 'sent') this.#sent(event.id, event.process, event.to, event.message, event.at, event.at)
-    else if (event.type === 'delivered') this.#ended(event.id, event.at, 'arrived', event.at)
+    if (event.type === 'sent') {
+      const { id, process: from, to, message, at } = event
+      this.#sent({ id, from, to, message, sentAt: at, arrivesAt: at })
+    } else if (event.type === 'delivered') this.#ended(event.id, event.at, 'arrived', event.at)
     else if (event.type === 'lost') this.#ended(event.id, event.at, event.why, event.arrivesAt)
     this.#spans.add(event, world)
     this.#mark(event, world)
@@ -95,26 +94,18 @@ export class LaneRecorder {
     return ('to' in event && event.to === this.#only) || ('from' in event && event.from === this.#only)
   }
 
-  #sent(
-    id: MessageId,
-    from: ProcessId,
-    to: ProcessId,
-    message: LabTypes['message'],
-    sentAt: Micros,
-    arrivesAt: Micros,
-  ): void {
+  #sent({ id, from, to, message, sentAt, arrivesAt }: Sent): void {
     if (this.#messages.size >= MAX_LANE_MESSAGES) {
       this.#truncated = true
       return
     }
-    const { label, hue } = { label: this.#lab.label(message), hue: this.#lab.hue(message) }
     this.#messages.set(id, {
       id,
       from,
       to,
       type: message.type,
-      label,
-      hue,
+      label: this.#lab.label(message),
+      hue: this.#lab.hue(message),
       ...carrying(this.#lab.payload?.(message)),
       sentAt,
       endedAt: arrivesAt,

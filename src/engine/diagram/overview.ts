@@ -1,3 +1,4 @@
+import type { Violation } from '../../check/monitor.ts'
 import { inReport } from '../../features/narration/namer.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Event, eventCode, eventSet } from '../../kernel/event.ts'
@@ -5,7 +6,7 @@ import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab, LaneStyle } from '../../features/definition/definition.ts'
 import type { LaneMark, LanePiece, Overview } from '../../features/narration/lanes.ts'
 import { CountGrid, MOST_LANES } from './count-grid.ts'
-import { FAULTS, faultMark, LaneSpans } from './lane-spans.ts'
+import { faultMark, FAULTS, LaneSpans, violationMarks } from './lane-spans.ts'
 
 /** The interval at which each process's state is sampled. */
 const LOOK: Micros = 100_000
@@ -84,7 +85,7 @@ export class OverviewRecorder {
   }
 
   /** Summarises an interval in at most `columns` columns. `reached` is the furthest instant of the run. */
-  view(from: Micros, to: Micros, columns: number, violations: readonly LaneMark[]): Overview {
+  view(from: Micros, to: Micros, columns: number, violations: readonly Violation[]): Overview {
     const marks = this.#marks.map(({ mark }) => mark).filter(({ at }) => at >= from && at <= to)
     return {
       counts: this.#grid.view(from, to, columns),
@@ -94,7 +95,7 @@ export class OverviewRecorder {
         to,
         pieces: [...this.#changes].flatMap(([process, changes]) => piecesOf(process, changes, from, to)),
         messages: [],
-        marks: [...marks, ...violations],
+        marks: [...marks, ...violationMarks(violations, from, to)],
         spans: this.#spans.list(from, to),
         truncated: false,
       },

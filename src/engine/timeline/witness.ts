@@ -164,8 +164,7 @@ export class Witness implements Observer<LabTypes> {
   }
 
   overview(from: Micros, to: Micros, columns: number): Overview {
-    const marks = this.#told().violationMarks(this.chronicle.violations, from, to)
-    return must(this.#overview, 'a timeline that keeps an overview').view(from, to, columns, marks)
+    return must(this.#overview, 'a timeline that keeps an overview').view(from, to, columns, this.chronicle.violations)
   }
 
   /** Attaches a spy to upcoming events. Null detaches it. */
