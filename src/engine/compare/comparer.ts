@@ -1,7 +1,7 @@
 import { withNames } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Event } from '../../kernel/event.ts'
-import type { LabTypes, ProcessSetup } from '../../kernel/types.ts'
+import type { LabTypes } from '../../kernel/types.ts'
 import type { Comparison, ComparedFigure, Difference, Pair, Said, Stride } from '../../files/comparison/comparison.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { eventText, firstDifference } from '../../features/narration/event-words.ts'
@@ -57,13 +57,7 @@ export class Comparer {
   /** Steps one event forward or back; null if there is none or the runs are unfinished. */
   stride(from: Pair<Place>, by: 1 | -1): Stride | null {
     if (!this.#done) return null
-    const [a, b] = this.#sides
-    const [processesA, processesB] = this.#job.sides.map(({ value }) => value.setup.processes) as [Processes, Processes]
-    const sides = [
-      { line: a, processes: processesA },
-      { line: b, processes: processesB },
-    ] as const
-    return this.#named(() => stride(this.#lab, sides, from, by, this.#job.until))
+    return this.#named(() => stride(this.#lab, this.#sides, from, by, this.#job.until))
   }
 
   #named<T>(write: () => T): T {
@@ -111,5 +105,3 @@ export class Comparer {
     ]
   }
 }
-
-type Processes = readonly ProcessSetup[]

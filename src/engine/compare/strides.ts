@@ -1,7 +1,7 @@
 import type { Micros } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
 import type { Event } from '../../kernel/event.ts'
-import type { LabTypes, ProcessSetup } from '../../kernel/types.ts'
+import type { LabTypes } from '../../kernel/types.ts'
 import type { Pair, Said, Stride } from '../../files/comparison/comparison.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { eventText, firstDifference } from '../../features/narration/event-words.ts'
@@ -9,18 +9,19 @@ import type { Place } from '../../features/run/moment.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
-/** One of two runs, already simulated as far as stepping can go. */
-export interface Strider {
-  line: Timeline
-  processes: readonly ProcessSetup[]
-}
-
 /**
  * Steps two runs one event forward or back on a shared time axis. Both move if both have an event at that instant.
- * Stepping back exactly reverses stepping forward. Null if there is no event up to `until`.
+ * Stepping back exactly reverses stepping forward. Null if there is no event up to `until`, to which both
+ * must have been played.
  */
-export function stride(lab: AnyLab, sides: Pair<Strider>, from: Pair<Place>, by: 1 | -1, until: Micros): Stride | null {
-  let at: Pair<number> = [stepsAt(sides[0].line, from[0]), stepsAt(sides[1].line, from[1])]
+export function stride(
+  lab: AnyLab,
+  sides: Pair<Timeline>,
+  from: Pair<Place>,
+  by: 1 | -1,
+  until: Micros,
+): Stride | null {
+  let at: Pair<number> = [stepsAt(sides[0], from[0]), stepsAt(sides[1], from[1])]
   for (;;) {
     const to = by === 1 ? onwards(sides, at, until) : backwards(sides, at)
     if (to === null) return null
@@ -38,9 +39,8 @@ function stepsAt(line: Timeline, { at, steps }: Place): number {
 }
 
 /** Each run's step count after the next stride. */
-function onwards(sides: Pair<Strider>, steps: Pair<number>, until: Micros): Pair<number> | null {
-  const [a, b] = [0, 1].map((i) => {
-    const { line } = sides[i] as Strider
+function onwards(sides: Pair<Timeline>, steps: Pair<number>, until: Micros): Pair<number> | null {
+  const [a, b] = sides.map((line, i) => {
     line.goTo({ at: 0, steps: steps[i] as number })
     return line.stepForward(until) ? line.moment.at : Number.POSITIVE_INFINITY
   }) as [number, number]
@@ -49,16 +49,16 @@ function onwards(sides: Pair<Strider>, steps: Pair<number>, until: Micros): Pair
   return [steps[0] + (a === next ? 1 : 0), steps[1] + (b === next ? 1 : 0)]
 }
 
-function backwards(sides: Pair<Strider>, steps: Pair<number>): Pair<number> | null {
+function backwards(sides: Pair<Timeline>, steps: Pair<number>): Pair<number> | null {
   if (steps[0] === 0 && steps[1] === 0) return null
   const [a, b] = latest(sides, steps).came
   return [steps[0] - (a ? 1 : 0), steps[1] - (b ? 1 : 0)]
 }
 
 /** The time of the latest step and which run took it: both, if it has the same index within that instant. */
-function latest(sides: Pair<Strider>, steps: Pair<number>): { at: Micros; came: Pair<boolean> } {
-  const a = lastStep(sides[0].line, steps[0])
-  const b = lastStep(sides[1].line, steps[1])
+function latest(sides: Pair<Timeline>, steps: Pair<number>): { at: Micros; came: Pair<boolean> } {
+  const a = lastStep(sides[0], steps[0])
+  const b = lastStep(sides[1], steps[1])
   const at = Math.max(a.at, b.at)
   const nth = Math.max(...[a, b].map((one) => (one.at === at ? one.nth : 0)))
   const came = (one: typeof a): boolean => one.at === at && one.nth === nth && nth > 0
@@ -82,7 +82,7 @@ function lastStep(line: Timeline, steps: number): { at: Micros; nth: number } {
   }
 }
 
-function told(lab: AnyLab, sides: Pair<Strider>, steps: Pair<number>): Stride {
+function told(lab: AnyLab, sides: Pair<Timeline>, steps: Pair<number>): Stride {
   const { at, came } = latest(sides, steps)
   const a = came[0] ? happenings(lab, sides[0], steps[0]) : []
   const b = came[1] ? happenings(lab, sides[1], steps[1]) : []
@@ -107,11 +107,12 @@ interface Happened {
 }
 
 /** The events produced by step number `steps`. */
-function happenings(lab: AnyLab, { line, processes }: Strider, steps: number): Happened[] {
+function happenings(lab: AnyLab, line: Timeline, steps: number): Happened[] {
   line.goTo({ at: 0, steps: steps - 1 })
   const before = line.seq
   line.stepForward()
   const past = line.past(RunPast)
+  const { processes } = line.run().setup
   const all: Happened[] = []
   for (let seq = before + 1; seq <= line.seq; seq++) {
     const event = past.event(seq)

@@ -25,9 +25,3 @@ export function withCommandsAt(commands: readonly Timed[], added: readonly Timed
   const timed = added.map(({ command, joined }) => ({ at, within: 0, command, ...(joined && { joined }) }))
   return commands.toSpliced(place < 0 ? commands.length : place, 0, ...timed)
 }
-
-/** The commands that a played run has refused. */
-export function refusedIn(played: Timeline): Set<Timed | undefined> {
-  const { commands } = played.run()
-  return new Set(played.chronicle.refusals.map(({ index }) => commands[index]))
-}

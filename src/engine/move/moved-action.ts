@@ -5,7 +5,7 @@ import type { RunResult } from '../../features/outcome/result.ts'
 import { clicksIn } from '../../features/what-if/actions.ts'
 import { isPreparation } from '../../kernel/run.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-import { type MovedEvent, refusedIn, type Timed, withCommandsAt } from './event.ts'
+import { type MovedEvent, type Timed, withCommandsAt } from './event.ts'
 
 /** Moves the commands of one click. The other commands stay at their times. */
 export class MovedAction implements MovedEvent {
@@ -26,7 +26,7 @@ export class MovedAction implements MovedEvent {
     this.#commands = run.commands
     this.#own = run.commands.slice(first, first + click.group.length)
     this.#others = run.commands.toSpliced(first, click.group.length)
-    this.#refused = new Set([...refusedIn(shown)].map((one) => one?.command))
+    this.#refused = refusedIn(shown)
   }
 
   commandsAt(to: Micros): Timed[] {
@@ -41,7 +41,7 @@ export class MovedAction implements MovedEvent {
     const targets = new Set(this.#own.map(targetOf))
     if (passed.some((one) => isPreparation(one) || targets.has(targetOf(one)))) return null
     // The kernel knows the other dependencies: it refuses a restart before its crash. A lost edit is taken back instead.
-    const refused = new Set([...refusedIn(played)].map((one) => one?.command))
+    const refused = refusedIn(played)
     const isNewlyRefused = ({ command }: Timed) => refused.has(command) && !this.#refused.has(command)
     if ([...this.#own, ...passed].some(isNewlyRefused)) return null
     const request = played.ledger.ownRequests().find(({ call, client }) => call === to && this.#asks(client))
@@ -53,6 +53,12 @@ export class MovedAction implements MovedEvent {
   #asks(client: string): boolean {
     return this.#own.some(({ command }) => command.type === 'invoke' && command.client === client)
   }
+}
+
+/** The commands that a played run has refused. */
+function refusedIn(played: Timeline): ReadonlySet<unknown> {
+  const { commands } = played.run()
+  return new Set(played.chronicle.refusals.map(({ index }) => commands[index]?.command))
 }
 
 /** Commands with the same target keep their order, such as the requests of one client, or two changes of one clock. */

@@ -69,12 +69,6 @@ export class RunPast implements Past<LabTypes> {
     return null
   }
 
-  /** The last matching event up to `seq`. Null if there is none within the replay limit. */
-  last(seq: number, fits: (event: Event<LabTypes>) => boolean): Event<LabTypes> | null {
-    for (let now = this.event(seq); now !== null; now = this.event(now.seq - 1)) if (fits(now)) return now
-    return null
-  }
-
   /** The first matching event from `seq` to `end`. */
   first(seq: number, end: number, fits: (event: Event<LabTypes>) => boolean): Event<LabTypes> | null {
     for (let now = this.event(seq); now !== null && now.seq <= end; now = this.event(now.seq + 1))
