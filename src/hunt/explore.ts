@@ -29,7 +29,7 @@ export function explore(huntTarget: HuntTarget, seed: number): Explored {
   const { lab, hints } = huntTarget
   const plan = planOf(huntTarget, seed)
   const random = new Random(stream(seed, 'hunt faults'))
-  const trial = Trial.begin(lab, plan.file)
+  const trial = new Trial(lab, plan.file)
   const source = { lab, hints, kinds: plan.kinds, act: plan.act }
   const script: TimedPart[] = []
   const act = (at: Micros, commands: readonly ScriptCommand[]): void => {
@@ -71,7 +71,7 @@ export function breaks(
   monitor: string,
   healAt: Micros,
 ): Broken | null {
-  const trial = Trial.begin(lab, file)
+  const trial = new Trial(lab, file)
   const { script, until } = trial.scenario
   for (const { at, do: commands } of script) {
     trial.advanceTo(at ?? 0, monitor)

@@ -33,8 +33,7 @@ export function healing({ hints }: FaultSource, world: World<LabTypes>, wrong: I
   return [
     { heal: 'all' },
     ...(wrong.loss ? [{ loss: 'all 0%' }] : []),
-    ...servers.filter((id) => world.status(id) === 'down').map((id) => ({ restart: id })),
-    ...servers.filter((id) => isStopped(world, id)).map((id) => ({ resume: id })),
+    ...revivals(world),
     ...(wrong.clocks ? servers.map((id) => ({ clock: `${id} 0%` })) : []),
     ...(hints.afterHealing?.(world) ?? []),
   ]
@@ -73,16 +72,18 @@ const MAKE: Readonly<Record<FaultKind, Make>> = {
 }
 
 function recovery(random: Random, world: World<LabTypes>): ScriptCommand | null {
-  const servers = world.ids('server')
-  const ways: ScriptCommand[] = [
-    ...servers.filter((id) => world.status(id) === 'down').map((id) => ({ restart: id })),
-    ...servers.filter((id) => isStopped(world, id)).map((id) => ({ resume: id })),
-    ...(world.cuts().length > 0 ? [{ heal: 'all' }] : []),
-  ]
+  const ways = [...revivals(world), ...(world.cuts().length > 0 ? [{ heal: 'all' }] : [])]
   return ways.length === 0 ? null : random.pick(ways)
 }
 
-const isStopped = (world: World<LabTypes>, id: ProcessId): boolean => ['paused', 'stalled'].includes(world.status(id))
+/** The commands that bring back each server that is down, paused or stalled. */
+function revivals(world: World<LabTypes>): ScriptCommand[] {
+  const servers = world.ids('server')
+  return [
+    ...servers.filter((id) => world.status(id) === 'down').map((id) => ({ restart: id })),
+    ...servers.filter((id) => ['paused', 'stalled'].includes(world.status(id))).map((id) => ({ resume: id })),
+  ]
+}
 
 const on = (verb: string, process: ProcessId | null): ScriptCommand | null =>
   process === null ? null : { [verb]: process }

@@ -184,16 +184,14 @@ class Shrinker {
 
   /** Tries rounding times to 100 ms or 10 ms, for readability. */
   *rounded(file: ScenarioFile): Search<ScenarioFile> {
-    let best = file
     for (const grid of [100_000, 10_000]) {
-      const steps = this.#steps(best).map((step) =>
+      const steps = this.#steps(file).map((step) =>
         step.kept ? step : { ...step, at: timeText(Math.round(micros(step.at) / grid) * grid) },
       )
-      const next = yield* this.#try(best, withSteps(best, steps))
-      if (next !== best) return next
-      best = next
+      const next = yield* this.#try(file, withSteps(file, steps))
+      if (next !== file) return next
     }
-    return best
+    return file
   }
 
   #steps(file: ScenarioFile): Step[] {

@@ -38,18 +38,15 @@ export class Trial {
   #events = 0
   #failure: Broken | null = null
 
-  private constructor(lab: AnyLab, scenario: Scenario) {
+  /** @throws RangeError if the file is not a valid scenario of this lab. */
+  constructor(lab: AnyLab, file: ScenarioFile) {
+    const read = readScenarioOf(lab, file)
+    if (!read.ok) throw new RangeError(read.error)
+    const { scenario } = read.value
     this.lab = lab
     this.scenario = scenario
     this.#watch = new Watch<LabTypes>(monitorsOf(lab, scenario.run.setup.config))
     this.simulation = new Simulation<LabTypes>(lab, scenario.run, undefined, this.#watch)
-  }
-
-  /** @throws RangeError if the file is not a valid scenario of this lab. */
-  static begin(lab: AnyLab, file: ScenarioFile): Trial {
-    const read = readScenarioOf(lab, file)
-    if (!read.ok) throw new RangeError(read.error)
-    return new Trial(lab, read.value.scenario)
   }
 
   /** The first violation, or null. */
