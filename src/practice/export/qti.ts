@@ -16,7 +16,7 @@ import {
   setSpellings,
   unitOf,
 } from './spellings.ts'
-import { zipOf } from './zip.ts'
+import { zipOf } from '../../base/formats/zip.ts'
 
 /** A QTI 1.2 package in the form that Canvas exports: a quiz that draws from the variants of each kind. */
 export async function qtiPackage(bank: Bank): Promise<Uint8Array> {

@@ -34,6 +34,6 @@ export async function saveFeedback(only?: number): Promise<void> {
     // A large class must not freeze the page.
     await new Promise((resolve) => setTimeout(resolve))
   }
-  const { zipOf } = await import('../../../../practice/export/zip.ts')
+  const { zipOf } = await import('../../../../base/formats/zip.ts')
   save(fileName([title, 'feedback'], 'zip'), new Blob([(await zipOf(pages)).slice()], { type: 'application/zip' }))
 }
