@@ -1,5 +1,6 @@
+import { escaped } from '../base/formats/xml.ts'
 import { markQuestion, promptOf, rightText, workedAnswer } from '../practice/answer.ts'
-import { escaped, paragraph, svgOf } from '../practice/export/markup.ts'
+import { paragraph, svgOf } from '../practice/export/markup.ts'
 import { type Kind, questionOf } from '../practice/question.ts'
 import type { Task } from './assignment.ts'
 import type { Check } from './job.ts'

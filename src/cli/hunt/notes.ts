@@ -1,5 +1,6 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import { jsonIn } from '../../base/formats/json.ts'
 import { BadInput } from '../bad-input.ts'
 import { makeFolder } from '../files.ts'
 import type { Found, HuntTargetNames } from '../../hunt/task.ts'
@@ -47,10 +48,6 @@ export async function writeNotes(folder: string, notes: Notes): Promise<void> {
 }
 
 function parse(text: string): Notes | null {
-  try {
-    const value = JSON.parse(text) as Partial<Notes>
-    return value.format === 1 && Array.isArray(value.done) && Array.isArray(value.found) ? (value as Notes) : null
-  } catch {
-    return null
-  }
+  const value = jsonIn(text) as Notes | null | undefined
+  return value?.format === 1 && Array.isArray(value.done) && Array.isArray(value.found) ? value : null
 }

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { decodeText } from '../../base/decode-text.ts'
+import { jsonIn } from '../../base/formats/json.ts'
 
 /** An error that becomes the answer to a request. */
 export class HttpError extends Error {
@@ -56,11 +57,9 @@ export async function readJson(request: IncomingMessage, example: string): Promi
   }
   const text = decodeText(Buffer.concat(chunks), 'body')
   if (!text.ok) throw new HttpError(400, text.error)
-  try {
-    return JSON.parse(text.value)
-  } catch {
-    throw new HttpError(400, `body: expected JSON, such as ${example}`)
-  }
+  const value = jsonIn(text.value)
+  if (value === undefined) throw new HttpError(400, `body: expected JSON, such as ${example}`)
+  return value
 }
 
 export function expectMethod({ method = '' }: IncomingMessage, ...allowed: string[]): void {

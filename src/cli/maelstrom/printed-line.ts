@@ -1,3 +1,4 @@
+import { jsonIn } from '../../base/formats/json.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { type Body, brief, isBody, shorten } from '../../check/maelstrom/json.ts'
 
@@ -14,10 +15,8 @@ const MAX_DEPTH = 200
 /** Reads a line of a program's standard output. An error continues the sentence “n0 printed …”. */
 export function readPrinted(line: string, exists: (id: string) => boolean): Result<Printed> {
   const wrong = (what: string) => fail(`${what}: ${shorten(line, 200)}`)
-  let value: unknown
-  try {
-    value = JSON.parse(line)
-  } catch {
+  const value = jsonIn(line)
+  if (value === undefined) {
     if (/\}\s*\{/.test(line)) return wrong('several messages without a newline between them')
     return wrong('a line that is not JSON (logs belong on standard error)')
   }

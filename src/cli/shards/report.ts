@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
+import { jsonIn } from '../../base/formats/json.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import { BadInput } from '../bad-input.ts'
 import { packageVersion, writeOutput } from '../files.ts'
@@ -40,16 +41,8 @@ export async function readShardReport(path: string): Promise<ReportFile> {
   const text = await readFile(path, 'utf8')
   if (!text.includes('"netsplitReport"'))
     throw new BadInput(`${path}: expected a file that --report wrote, found other JSON; move it out of the folder`)
-  const { digest, ...content } = parsed(text)
+  const { digest, ...content } = (jsonIn(text) ?? {}) as Partial<ReportFile> & { digest?: string }
   if (digest !== digestOf(content))
     throw new BadInput(`${path}: the report is damaged or incomplete; run its shard again`)
   return content as ReportFile
-}
-
-function parsed(text: string): Partial<ReportFile> & { digest?: string } {
-  try {
-    return { ...(JSON.parse(text) as object) }
-  } catch {
-    return {}
-  }
 }

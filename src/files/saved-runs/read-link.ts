@@ -1,5 +1,6 @@
 import { fromBase64Url } from '../../base/base64url.ts'
 import { inflate } from '../../base/deflate.ts'
+import { jsonIn } from '../../base/formats/json.ts'
 import type { AnyLab, LabLoaders } from '../../features/definition/definition.ts'
 import { checkSum, MAX_LINK } from './link.ts'
 import { cleanLink, endingsOf } from './link-text.ts'
@@ -52,13 +53,5 @@ async function unpackExactly(packed: string): Promise<unknown> {
   const body = all.subarray(4)
   if (checkSum(body) !== sum) return null
   const text = await inflate(body, MAX_DATA)
-  return text === null ? null : parse(text)
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
+  return text === null ? null : (jsonIn(text) ?? null)
 }

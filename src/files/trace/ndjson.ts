@@ -1,3 +1,5 @@
+import { jsonIn } from '../../base/formats/json.ts'
+import { fail, ok, type Result } from '../../base/result.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
@@ -32,20 +34,16 @@ export interface TraceRead {
 }
 
 /** Parses a trace. Errors give the line, the expected value and the actual value. */
-export function readTrace(text: string, name: string): { ok: true; value: TraceRead } | { ok: false; error: string } {
+export function readTrace(text: string, name: string): Result<TraceRead> {
   const [first = '', ...rest] = text.split(/\r?\n/, MAX_TRACE_EVENTS + 3)
   const lines = rest.at(-1) === '' ? rest.slice(0, -1) : rest
-  if (lines.length > MAX_TRACE_EVENTS)
-    return { ok: false, error: `${name}: ${atMost(MAX_TRACE_EVENTS, 'events')}, found more lines` }
-  const head = parse(first) as { format?: unknown; run?: unknown } | null
-  if (head === null || head.format !== 1 || head.run === undefined)
-    return { ok: false, error: `${name}:1: expected a trace in format 1 with its run, found “${first.slice(0, 60)}”` }
-  const bad = lines.findIndex((line) => typeof (parse(line) as { seq?: unknown } | null)?.seq !== 'number')
-  if (bad !== -1) {
-    const found = (lines[bad] ?? '').slice(0, 60)
-    return { ok: false, error: `${name}:${bad + 2}: expected an event with its number, found “${found}”` }
-  }
-  return { ok: true, value: { run: head.run, lines } }
+  if (lines.length > MAX_TRACE_EVENTS) return fail(`${name}: ${atMost(MAX_TRACE_EVENTS, 'events')}, found more lines`)
+  const { format, run } = fieldsIn(first)
+  if (format !== 1 || run === undefined)
+    return fail(`${name}:1: expected a trace in format 1 with its run, found “${first.slice(0, 60)}”`)
+  const bad = lines.findIndex((line) => typeof fieldsIn(line).seq !== 'number')
+  if (bad === -1) return ok({ run, lines })
+  return fail(`${name}:${bad + 2}: expected an event with its number, found “${lines[bad]?.slice(0, 60)}”`)
 }
 
 /** The file line number of the first mismatch with these events, or null. */
@@ -58,12 +56,6 @@ export function firstDifference(lines: readonly string[], events: readonly Event
   return null
 }
 
-function parse(line: string): unknown {
-  try {
-    // A short line cannot exceed a limit, and the plain parser is faster.
-    const value: unknown = line.length > JSON_LIMITS.items ? parseJson(line) : JSON.parse(line)
-    return typeof value === 'object' ? value : null
-  } catch {
-    return null
-  }
-}
+/** A short line cannot exceed a limit, and the plain parser is faster. */
+const fieldsIn = (line: string): { format?: unknown; run?: unknown; seq?: unknown } =>
+  Object(line.length > JSON_LIMITS.items ? parseJson(line) : jsonIn(line))

@@ -1,3 +1,4 @@
+import { escaped } from '../../base/formats/xml.ts'
 import { rounded } from '../../base/space-time/plane.ts'
 import type { Part, PartKey } from '../../features/practice/kind.ts'
 import { promptOf, workedAnswer } from '../answer.ts'
@@ -8,10 +9,6 @@ import type { Essay } from './bank.ts'
 import { DROP, hexOf, printFigure } from './print-shapes.ts'
 
 export const XML = '<?xml version="1.0" encoding="UTF-8"?>\n'
-
-/** Text for XML or HTML. */
-export const escaped = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
 
 export const paragraph = (text: string): string => `<p>${escaped(text)}</p>`
 

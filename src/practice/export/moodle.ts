@@ -1,11 +1,12 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js'
 import { toBase64Url } from '../../base/base64url.ts'
+import { escaped } from '../../base/formats/xml.ts'
 import type { Part, PartKey } from '../../features/practice/kind.ts'
 import { upTo } from '../../features/practice/dice.ts'
 import { instructionOf } from '../answer.ts'
 import { type Question, variantText } from '../question.ts'
 import type { Bank, Essay } from './bank.ts'
-import { answerHtml, escaped, essayHtml, figureFile, paragraph, questionHtml, svgOf, XML } from './markup.ts'
+import { answerHtml, essayHtml, figureFile, paragraph, questionHtml, svgOf, XML } from './markup.ts'
 import { LIST_ADVICE, numberSpellings, unitOf } from './spellings.ts'
 
 /** Cloze questions, with a category for each kind, from which a quiz can draw at random. */

@@ -1,11 +1,12 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { fromBase64Url } from '../../base/base64url.ts'
+import { escaped } from '../../base/formats/xml.ts'
 import type { Part, PartKey } from '../../features/practice/kind.ts'
 import { instructionOf } from '../answer.ts'
 import { type Question, variantText } from '../question.ts'
 import type { Bank, Essay } from './bank.ts'
-import { answerHtml, escaped, essayHtml, figureFile, paragraph, questionHtml, svgOf, XML } from './markup.ts'
+import { answerHtml, essayHtml, figureFile, paragraph, questionHtml, svgOf, XML } from './markup.ts'
 import {
   letterOf,
   LIST_ADVICE,

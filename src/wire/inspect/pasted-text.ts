@@ -1,3 +1,4 @@
+import { jsonIn } from '../../base/formats/json.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { writeText } from '../codec/framing.ts'
 import { MAX_BYTES } from '../codec/schema.ts'
@@ -42,17 +43,9 @@ function readPrinted(text: string): Result<PastedBytes> | null {
   if (buffer !== null) return spelled('hex', readHex(buffer[1] ?? ''))
   const list = readByteList(text)
   // A JSON list may hold larger numbers.
-  if (list !== null && (list.ok || !isJson(text))) return spelled('a list of bytes', list)
+  if (list !== null && (list.ok || jsonIn(text) === undefined)) return spelled('a list of bytes', list)
   const string = /^["']?[{[]/.test(text) ? null : readByteString(text)
   return string && spelled('a string with escapes', string)
-}
-
-function isJson(text: string): boolean {
-  try {
-    return JSON.parse(text) !== undefined
-  } catch {
-    return false
-  }
 }
 
 function spellingOf(text: string): Spelling {

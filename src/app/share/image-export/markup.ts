@@ -1,3 +1,7 @@
+import { escaped } from '../../../base/formats/xml.ts'
+
+export { escaped }
+
 /** Formats a number with only the precision that an image needs. */
 export const num = (x: number): string => String(Math.round(x * 100) / 100)
 
@@ -10,16 +14,3 @@ export function tag(name: string, values: Values, inside = ''): string {
     .map(([key, value]) => ` ${key}="${escaped(typeof value === 'number' ? num(value) : String(value))}"`)
   return inside === '' ? `<${name}${said.join('')}/>` : `<${name}${said.join('')}>${inside}</${name}>`
 }
-
-export function escaped(text: string): string {
-  return text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;')
-    .replaceAll(NOT_IN_XML, '')
-}
-
-/** XML 1.0 has no place for them, not even by number. */
-// oxlint-disable-next-line no-control-regex -- these are the ones
-const NOT_IN_XML = /[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]/g

@@ -1,4 +1,5 @@
-import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader, ZipWriter } from '@zip.js/zip.js/lib/zip-core-native.js'
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.js/lib/zip-core-native.js'
+import { zipOf } from '../../../base/formats/zip.ts'
 
 /** The files in a PowerPoint package, by path. */
 type Parts = Map<string, Uint8Array>
@@ -13,19 +14,7 @@ export async function repairPptx(file: Uint8Array, lang = 'en-US'): Promise<Uint
   edit(parts, TYPES, (xml) =>
     xml.replaceAll(/<Override PartName="\/([^"]*)"[^>]*>/g, (tag, path: string) => (parts.has(path) ? tag : '')),
   )
-  return await zipOf(parts)
-}
-
-/** It compresses nothing, because most of a deck is pictures. */
-export async function zipOf(parts: Parts): Promise<Uint8Array<ArrayBuffer>> {
-  const zip = new ZipWriter(new Uint8ArrayWriter(), {
-    useWebWorkers: false,
-    level: 0,
-    dataDescriptor: false,
-    extendedTimestamp: false,
-  })
-  for (const [path, bytes] of parts) await zip.add(path, new Uint8ArrayReader(bytes))
-  return await zip.close()
+  return await zipOf(Object.fromEntries(parts))
 }
 
 const TYPES = '[Content_Types].xml'

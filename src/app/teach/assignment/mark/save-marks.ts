@@ -35,5 +35,5 @@ export async function saveFeedback(only?: number): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve))
   }
   const { zipOf } = await import('../../../../base/formats/zip.ts')
-  save(fileName([title, 'feedback'], 'zip'), new Blob([(await zipOf(pages)).slice()], { type: 'application/zip' }))
+  save(fileName([title, 'feedback'], 'zip'), new Blob([await zipOf(pages)], { type: 'application/zip' }))
 }

@@ -49,7 +49,7 @@ function withPicture({ shapes, still, picture }: DrawnPage, index: number, url: 
 }
 
 async function zipped({ chapter: { name, title }, url }: Job, drawn: readonly DrawnPage[]): Promise<Blob> {
-  const { zipOf } = await import('../../../share/slides/pptx-repair.ts')
+  const { zipOf } = await import('../../../../base/formats/zip.ts')
   const paths = new Map<string, string>()
   const pages = drawn.map((page, i) => {
     if (page.still === undefined) return page
@@ -63,5 +63,5 @@ async function zipped({ chapter: { name, title }, url }: Job, drawn: readonly Dr
     [`${name}.qmd`, new TextEncoder().encode(quartoOf({ title, url, pages }))],
     ...[...paths].map(([png, path]) => [path, bytesOf(png)] as const),
   ])
-  return new Blob([await zipOf(files)], { type: 'application/zip' })
+  return new Blob([await zipOf(Object.fromEntries(files))], { type: 'application/zip' })
 }
