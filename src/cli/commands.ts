@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander'
-import { BadInput } from './bad-input.ts'
+import { badInputText } from './bad-input.ts'
 import { type Io, withIo } from './io.ts'
 import { commandFirst, parserOf } from './parser.ts'
 import { complain, printText } from './print.ts'
@@ -13,8 +13,7 @@ export function main(args: readonly string[], io: Io): Promise<number> {
     } catch (error) {
       // Commander has printed its message.
       if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2
-      if (!(error instanceof BadInput)) throw error
-      complain(error.message)
+      complain(badInputText(error))
       return 2
     }
   })

@@ -12,7 +12,7 @@ import type { Scenario, ScenarioChange } from '../files/scenario/scenario.ts'
 import type { Sided } from '../files/comparison/sides.ts'
 import { MAX_TRACE_FILE } from '../files/trace/ndjson.ts'
 import { sizeProblem } from '../files/scenario/limits.ts'
-import { BadInput } from './bad-input.ts'
+import { BadInput, orBadInput, refuseProblem } from './bad-input.ts'
 import { didYouMeanScenario } from './built-in.ts'
 import { home } from './home.ts'
 import { currentIo } from './io.ts'
@@ -27,9 +27,7 @@ export async function scenarioIn(
   file: string,
   change: ScenarioChange = {},
 ): Promise<{ lab: AnyLab; scenario: Scenario }> {
-  const read = await readScenarioFile(labsWithPrograms(), text, nameOf(file), change)
-  if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  return orBadInput(await readScenarioFile(labsWithPrograms(), text, nameOf(file), change))
 }
 
 /** Says what the reader has assumed about a user's given states. */
@@ -40,8 +38,7 @@ export function tellNotes(file: string, read: Sided | { scenario: Scenario }): v
 /** Parses a two-sided comparison; null if the text is not one. */
 export async function sidesIn(text: string, file: string, change: { seed?: number } = {}): Promise<Sided | null> {
   const read = await readSidesFile(labsWithPrograms(), text, nameOf(file), change)
-  if (read !== null && !read.ok) throw new BadInput(read.error)
-  return read?.value ?? null
+  return read && orBadInput(read)
 }
 
 /** Resolves a path or, if it does not exist, a built-in scenario id such as `raft/leader-crash`. */
@@ -74,10 +71,9 @@ export const nameOf = (file: string): string => (file === STDIN ? 'standard inpu
 
 /** Reads a file the same way as the page does. `-` is standard input. */
 export async function openFile(file: string, expected = A_SCENARIO): Promise<OpenedFile> {
-  const opened = readOpenedFile(await bytesOf(file, expected), nameOf(file))
-  if (!opened.ok) throw new BadInput(opened.error)
-  if (opened.value.type === 'scenario') warnOfText(opened.value.text, file)
-  return opened.value
+  const opened = orBadInput(readOpenedFile(await bytesOf(file, expected), nameOf(file)))
+  if (opened.type === 'scenario') warnOfText(opened.text, file)
+  return opened
 }
 
 export function warnOfText(text: string, file: string): void {
@@ -87,11 +83,8 @@ export function warnOfText(text: string, file: string): void {
 /** The text of a course, an assignment or one of their parts. */
 export async function readTeachersText(file: string, expected: string): Promise<string> {
   const bytes = await bytesOf(file, expected)
-  const tooLarge = sizeProblem(nameOf(file), 'a file', bytes.length)
-  if (tooLarge !== null) throw new BadInput(tooLarge)
-  const read = decodeText(bytes, nameOf(file))
-  if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  refuseProblem(sizeProblem(nameOf(file), 'a file', bytes.length))
+  return orBadInput(decodeText(bytes, nameOf(file)))
 }
 
 /** The text of a scenario file. */
@@ -115,8 +108,7 @@ export async function bytesOf(file: string, expected = A_SCENARIO): Promise<Uint
   if (file === STDIN) return await readLimited(currentIo().stdin(), file)
   try {
     const found = await stat(file)
-    const tooLarge = sizeProblem(file, 'a file', found.size, MAX_TRACE_FILE)
-    if (tooLarge !== null) throw new BadInput(tooLarge)
+    refuseProblem(sizeProblem(file, 'a file', found.size, MAX_TRACE_FILE))
     // A pipe or a device has no size.
     return found.isFile() ? await readFile(file) : await readLimited(createReadStream(file), file)
   } catch (error) {

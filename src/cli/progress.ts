@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks'
 import { SECOND } from '../base/units.ts'
 import type { OnProgress } from '../engine/script/run-scenario.ts'
 import { currentIo } from './io.ts'

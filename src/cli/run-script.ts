@@ -1,6 +1,6 @@
 import { must } from '../base/assert.ts'
 import type { OpenedScript } from '../files/scenario/opened-file.ts'
-import { BadInput } from './bad-input.ts'
+import { orBadInput } from './bad-input.ts'
 import { labsOnDisk } from './loaders.ts'
 import { print, printJson } from './print.ts'
 
@@ -11,9 +11,8 @@ export async function runScript(
   options: { level?: string | undefined; json?: boolean | undefined },
 ): Promise<boolean> {
   const lab = await must(labsOnDisk()[id], `the lab ${id}`)()
-  const done = must(await lab.scripts?.(), `the script reader of ${id}`).run(text, name, options.level)
-  if (!done.ok) throw new BadInput(done.error)
-  if (options.json === true) printJson(done.value.data)
-  else print(...done.value.lines)
+  const done = orBadInput(must(await lab.scripts?.(), `the script reader of ${id}`).run(text, name, options.level))
+  if (options.json === true) printJson(done.data)
+  else print(...done.lines)
   return true
 }

@@ -7,12 +7,13 @@ import { EVENT_LIMIT, runTest } from '../engine/search/exercise.ts'
 import { runToEnd, type ScenarioRun } from '../engine/script/run-scenario.ts'
 import { configFileLines } from '../features/definition/config-file.ts'
 import type { AnyLab } from '../features/definition/definition.ts'
+import type { OpenedFile } from '../files/scenario/opened-file.ts'
 import { readScenarioOf, type Scenario } from '../files/scenario/scenario.ts'
 import type { Sided } from '../files/comparison/sides.ts'
-import { BadInput } from './bad-input.ts'
+import { BadInput, badInputText, orBadInput } from './bad-input.ts'
 import { stoppedText, wordsOfFailed } from './scenario/failed.ts'
 import { expectationText } from './scenario/expectation-text.ts'
-import { bytesOf, fileOf, KINDS, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
+import { bytesOf, fileOf, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
 import { print, printJson, complain } from './print.ts'
 import { withRunProgress } from './progress.ts'
 import { attemptOf, isProgram, readSubmission } from './program/read.ts'
@@ -51,7 +52,12 @@ export async function runCommand(files: readonly string[], options: Options): Pr
   let worst = 0
   for (const [i, file] of files.entries()) {
     if (i > 0 && options.json !== true) print('', '')
-    worst = Math.max(worst, await codeOf(runFile(fileOf(file), options)))
+    try {
+      if (!(await runFile(fileOf(file), options))) worst = Math.max(worst, 1)
+    } catch (error) {
+      complain(badInputText(error))
+      worst = 2
+    }
   }
   return worst
 }
@@ -78,22 +84,11 @@ async function runProgram(files: readonly string[], options: Options): Promise<n
   // A test heals everything at its end, even where nothing is broken.
   const script = (file.script ?? []).map((part) => ({ ...part, optional: true }))
   const read = readScenarioOf(attempt.lab, { ...file, script, title: test.title, expect: ['always no violation'] })
-  if (!read.ok) throw new BadInput(read.error)
-  const done = await runToEnd(read.value.lab, read.value.scenario, { hasResults: true })
+  const { lab, scenario } = orBadInput(read)
+  const done = await runToEnd(lab, scenario, { hasResults: true })
   if (options.json === true) printJson(done.result)
-  else tell(read.value.lab, read.value.scenario, done)
+  else tell(lab, scenario, done)
   return done.result.violations.length === 0 ? 0 : 1
-}
-
-/** Converts a result to an exit code, so that an unreadable file does not stop the others. */
-async function codeOf(running: Promise<boolean>): Promise<number> {
-  try {
-    return (await running) ? 0 : 1
-  } catch (error) {
-    if (!(error instanceof BadInput)) throw error
-    complain(error.message)
-    return 2
-  }
 }
 
 function refuseOptions(options: Options, names: readonly (keyof Options)[], where: string): void {
@@ -101,20 +96,21 @@ function refuseOptions(options: Options, names: readonly (keyof Options)[], wher
   if (given !== undefined) throw new BadInput(`--${given} does not apply to ${where}`)
 }
 
+/** Why these kinds of file take no seed and no settings. */
+const OWN_SETTINGS: Partial<Record<OpenedFile['type'], string>> = {
+  run: 'a saved run has its own seed and settings',
+  trace: 'a trace has its own seed and settings',
+  recording: 'a recording has its own seed and settings',
+  script: 'SQL runs in its written order',
+}
+
 /** Returns whether the file passed. */
 async function runFile(file: string, options: Options): Promise<boolean> {
   const opened = await openFile(file)
-  if (opened.type === 'run' || opened.type === 'trace')
-    refuseOptions(
-      options,
-      ['seed', 'config', 'input'],
-      `${nameOf(file)}: ${KINDS[opened.type]} has its own seed and settings`,
-    )
-  if (opened.type === 'recording')
-    refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: a recording has its own seed and settings`)
-  if (opened.type === 'script')
-    refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: SQL runs in its written order`)
-  else refuseOptions(options, ['level'], `${nameOf(file)}: it sets the isolation level of an SQL file`)
+  const fixed = OWN_SETTINGS[opened.type]
+  if (fixed !== undefined) refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: ${fixed}`)
+  if (opened.type !== 'script')
+    refuseOptions(options, ['level'], `${nameOf(file)}: it sets the isolation level of an SQL file`)
   if (opened.type === 'script' || opened.type === 'recording')
     refuseOptions(options, ['explain'], `${nameOf(file)}: its servers list no rules`)
   switch (opened.type) {
@@ -209,10 +205,9 @@ function warn(file: string, warnings: readonly string[] = []): void {
 }
 
 async function readInput(file: string): Promise<string> {
-  const read = decodeText(await bytesOf(file, 'a text file'), nameOf(file))
-  if (!read.ok) throw new BadInput(read.error)
-  if (read.value === '') throw new BadInput(`--input: expected a text, but ${nameOf(file)} is empty`)
-  return read.value
+  const text = orBadInput(decodeText(await bytesOf(file, 'a text file'), nameOf(file)))
+  if (text === '') throw new BadInput(`--input: expected a text, but ${nameOf(file)} is empty`)
+  return text
 }
 
 /** Two labs under one script: every request with both answers. */

@@ -12,7 +12,7 @@ import { firstDifference } from '../files/trace/ndjson.ts'
 import type { ReportedResult } from '../features/outcome/report.ts'
 import { resultsOf } from '../engine/checks/results.ts'
 import { badNewsLines } from './scenario/bad-news.ts'
-import { BadInput } from './bad-input.ts'
+import { orBadInput } from './bad-input.ts'
 import { labsWithPrograms } from './program/labs.ts'
 import { planOnDisk } from './plans.ts'
 import { namesField } from '../features/narration/namer.ts'
@@ -78,9 +78,7 @@ export async function verify(data: unknown, file: string, events?: readonly stri
 }
 
 export async function readSaved(data: unknown, file: string): Promise<ReadRun> {
-  const read = await readShared(labsWithPrograms(), data, planOnDisk, file)
-  if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  return orBadInput(await readShared(labsWithPrograms(), data, planOnDisk, file))
 }
 
 /** The goal of a task for two labs is judged at the end of both. */

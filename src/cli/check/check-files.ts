@@ -1,4 +1,4 @@
-import { BadInput } from '../bad-input.ts'
+import { BadInput, badInputText } from '../bad-input.ts'
 import { KINDS, nameOf, openFile, scenarioIn, sidesIn } from '../files.ts'
 import { complain } from '../print.ts'
 import { areProgramsTrusted } from '../program/labs.ts'
@@ -20,15 +20,16 @@ export async function checkFiles(files: readonly string[], plan: CheckPlan): Pro
   const status = new StatusLine()
   const runner = new CheckRunner(plan.jobs, plan.signal)
   const progress = { failed: 0, runs: 0, place: `file 1 of ${files.length}` }
-  const onProblem = (file: string, error: unknown): void => {
-    if (!(error instanceof BadInput)) throw error
-    result.unreadable.push({ file, problem: error.message })
+  const onProblem = (file: string, problem: string): void => {
+    result.unreadable.push({ file, problem })
     status.clear()
-    complain(error.message)
+    complain(problem)
   }
   async function* orders(): AsyncGenerator<Planned> {
     for (const [i, file] of files.entries()) {
-      const opened = await prepare(file, plan, files.length === 1).catch((error: unknown) => onProblem(file, error))
+      const opened = await prepare(file, plan, files.length === 1).catch((error) =>
+        onProblem(file, badInputText(error)),
+      )
       if (opened === undefined) continue
       const subject = { file: nameOf(file), name: pageId(file) ?? nameOf(file), digest: digestOf(opened), runs: [] }
       const index = result.subjects.push(subject) - 1
@@ -49,7 +50,7 @@ export async function checkFiles(files: readonly string[], plan: CheckPlan): Pro
   }
   try {
     await runner.runAll(orders(), (order, answer) => {
-      if ('problem' in answer) return onProblem(order.file, new BadInput(answer.problem))
+      if ('problem' in answer) return onProblem(order.file, answer.problem)
       result.subjects[order.subject]?.runs.push(answer)
       if (answer.failure !== null) progress.failed++
     })

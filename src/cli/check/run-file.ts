@@ -1,11 +1,10 @@
-import { performance } from 'node:perf_hooks'
 import { badNews } from '../../features/outcome/result.ts'
 import { runSides } from '../../engine/compare/run-sides.ts'
 import { type Host, type RunOptions, runToEnd, type ScenarioResult } from '../../engine/script/run-scenario.ts'
 import type { Skipped } from '../../engine/script/skipped.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
-import { BadInput } from '../bad-input.ts'
-import { type FailedWords, stoppedText, wordsOfFailed } from '../scenario/failed.ts'
+import { badInputText } from '../bad-input.ts'
+import { stoppedText, wordsOfFailed } from '../scenario/failed.ts'
 import { expectationText } from '../scenario/expectation-text.ts'
 import { nameOf, scenarioIn, sidesIn } from '../files.ts'
 import { commandFor, pageId } from '../replay.ts'
@@ -29,21 +28,17 @@ export type FileAnswer = Run | { problem: string }
 /** Runs a scenario with one seed. A saved run is verified, as `run` does it. */
 export async function runFile({ file, content, seed, strict }: FileOrder, host: Host): Promise<FileAnswer> {
   const begun = performance.now()
+  const options = { ...host, strict, showsNames: true }
   try {
     const outcome =
       content.type === 'run'
         ? await savedFailure(file, content.data)
-        : {
-            seed,
-            ...(await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, {
-              ...host,
-              strict,
-            })),
-          }
-    return { ...outcome, seconds: (performance.now() - begun) / 1000 }
+        : content.type === 'sides'
+          ? await runSidesOnce(file, content.text, seed, options)
+          : await runSeed(file, content.text, seed, options)
+    return { seed, ...outcome, seconds: (performance.now() - begun) / 1000 }
   } catch (error) {
-    if (error instanceof BadInput) return { problem: error.message }
-    throw error
+    return { problem: badInputText(error) }
   }
 }
 
@@ -51,39 +46,39 @@ type Outcome = Pick<Run, 'failure' | 'warnings' | 'notes'>
 
 async function runSeed(file: string, text: string, seed: number, options: RunOptions): Promise<Outcome> {
   const { lab, scenario } = await scenarioIn(text, file, { seed })
-  const host = { ...options, showsNames: true }
   checkControls(file, text, lab, scenario)
   try {
-    const done = await runToEnd(lab, scenario, host)
+    const done = await runToEnd(lab, scenario, options)
+    const { outcome, notes, expectations, violations, undone } = done.result
     const warnings = [...(done.result.warnings ?? []), ...misspeltInputs(scenario)]
-    if (done.result.outcome === 'passed') return { failure: null, warnings, notes: done.result.notes }
-    const words = await wordsOfFailed(file, lab, scenario, done, host)
-    return { failure: failure(file, text, done.result, words, host.strict), warnings }
+    if (outcome === 'passed') return { failure: null, warnings, notes }
+    const { lines, link } = await wordsOfFailed(file, lab, scenario, done, options)
+    const reasons = reasonsOf(text, expectations, violations, undone)
+    return {
+      failure: { ...failureAt(file, done.result.seed, options.strict), ...reasons, link, told: lines },
+      warnings,
+    }
   } catch (error) {
-    host.signal?.throwIfAborted()
+    options.signal?.throwIfAborted()
     return { failure: stopped(file, seed, error) }
   }
 }
 
 /** Like `runSeed`, for a two-sided comparison. */
-async function runSidesOnce(file: string, text: string, seed: number, host: RunOptions): Promise<Outcome> {
+async function runSidesOnce(file: string, text: string, seed: number, options: RunOptions): Promise<Outcome> {
   const sided = await sidesIn(text, file, { seed })
   if (sided === null) return { failure: null }
   try {
-    const done = await runSides(sided, { ...host, showsNames: true })
-    const { outcome, warnings } = done
+    const done = await runSides(sided, options)
+    const { outcome, warnings, expectations } = done
     const notes = done.sides.flatMap(({ name, result }) => result.notes?.map((note) => `${name}: ${note}`) ?? [])
     if (outcome === 'passed') return { failure: null, warnings, notes }
-    const broken = done.expectations.filter(({ ok }) => !ok)
-    const why = broken.map((each) => `failed ${expectationText(each)}${inSide(each.side)}${atText(each.atMs)}`)
-    const found = done.sides.flatMap(({ name, result }) => result.violations.map((each) => ({ ...each, name })))
-    why.push(...found.map((each) => `violated ${each.monitor}${inSide(each.name)}${atText(each.atMs)}: ${each.text}`))
-    const line = broken[0] === undefined ? 1 : lineOf(text, broken[0].text, [])
-    const told = [...tellSides(sided, done), '', ...failedSides(file, seed, host.strict)]
-    const run = commandFor(file, seed, host.strict)
-    return { failure: { seed, why, line, run, page: pageOf(file, seed), link: null, told }, warnings }
+    const found = done.sides.flatMap(({ name, result }) => result.violations.map((each) => ({ ...each, side: name })))
+    const reasons = reasonsOf(text, expectations, found, [])
+    const told = [...tellSides(sided, done), '', ...failedSides(file, seed, options.strict)]
+    return { failure: { ...failureAt(file, seed, options.strict), ...reasons, told }, warnings }
   } catch (error) {
-    host.signal?.throwIfAborted()
+    options.signal?.throwIfAborted()
     return { failure: stopped(file, seed, error) }
   }
 }
@@ -102,45 +97,32 @@ async function savedFailure(file: string, data: unknown): Promise<Outcome & { se
 /** Records an engine error as a failure, so that other seeds and files still run. */
 function stopped(file: string, seed: number, error: unknown): Failure {
   const why = stoppedText(error)
-  const run = commandFor(file, seed)
-  return {
-    seed,
-    why: [why],
-    line: 1,
-    run,
-    page: pageOf(file, seed),
-    link: null,
-    told: [why, '', 'to run it again', `  ${run}`],
-  }
+  const failure = failureAt(file, seed)
+  return { ...failure, why: [why], told: [why, '', 'to run it again', `  ${failure.run}`] }
 }
 
-function pageOf(file: string, seed: number): string | null {
+/** A failure with the ways to repeat it, and so far without a reason. */
+function failureAt(file: string, seed: number, strict?: boolean): Failure {
   const id = pageId(file)
-  return id === null ? null : `?scenario=${id}&seed=${seed}`
+  const page = id === null ? null : `?scenario=${id}&seed=${seed}`
+  return { seed, why: [], line: 1, run: commandFor(file, seed, strict), page, link: null, told: [] }
 }
 
-function failure(
-  file: string,
+/** In a comparison, a finding may name its side. */
+type OfSide<Finding> = Finding & { side?: string | null }
+
+function reasonsOf(
   text: string,
-  result: ScenarioResult,
-  { lines, link }: FailedWords,
-  strict?: boolean,
-): Failure {
-  const { seed, expectations, violations } = result
+  expectations: readonly OfSide<ScenarioResult['expectations'][number]>[],
+  violations: readonly OfSide<ScenarioResult['violations'][number]>[],
+  undone: readonly Skipped[],
+): Pick<Failure, 'why' | 'line'> {
   const broken = expectations.filter(({ ok }) => !ok)
   const why = [
-    ...broken.map((each) => `failed ${expectationText(each)}${atText(each.atMs)}`),
-    ...violations.map((each) => `violated ${each.monitor}${atText(each.atMs)}: ${each.text}`),
+    ...broken.map((each) => `failed ${expectationText(each)}${whereText(each)}`),
+    ...violations.map((each) => `violated ${each.monitor}${whereText(each)}: ${each.text}`),
   ]
-  return {
-    seed,
-    why,
-    line: broken[0] === undefined ? 1 : lineOf(text, broken[0].text, result.undone),
-    run: commandFor(file, seed, strict),
-    page: pageOf(file, seed),
-    link,
-    told: lines,
-  }
+  return { why, line: broken[0] === undefined ? 1 : lineOf(text, broken[0].text, undone) }
 }
 
 /** The source line of a failed expectation or an unexecuted command; 1 if not found. */
@@ -158,5 +140,5 @@ function placeIn(text: string, place: string): number {
   return (read.ok ? read.value.where(path)?.line : undefined) ?? 1
 }
 
-const inSide = (name: string | null): string => (name === null ? '' : `, in ${name}`)
-const atText = (atMs: number | null): string => (atMs === null ? '' : ` (${atMs} ms)`)
+const whereText = ({ side = null, atMs }: OfSide<{ atMs: number | null }>): string =>
+  `${side === null ? '' : `, in ${side}`}${atMs === null ? '' : ` (${atMs} ms)`}`

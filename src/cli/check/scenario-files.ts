@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises'
 import { join, relative, resolve, sep } from 'node:path'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, badInputText } from '../bad-input.ts'
 import { didYouMeanScenario } from '../built-in.ts'
 import { fileOf, folderOf, STDIN } from '../files.ts'
 import { home } from '../home.ts'
@@ -16,8 +16,7 @@ export async function scenarioFiles(given: readonly string[]): Promise<{ files: 
     try {
       for (const file of await filesAt(each)) files.add(file)
     } catch (error) {
-      if (!(error instanceof BadInput)) throw error
-      missing.push({ file: each, problem: error.message })
+      missing.push({ file: each, problem: badInputText(error) })
     }
   }
   return { files: [...files], missing }

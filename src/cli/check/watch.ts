@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { setTimeout } from 'node:timers/promises'
-import { BadInput } from '../bad-input.ts'
+import { badInputText } from '../bad-input.ts'
 import { INTERRUPTED } from '../io.ts'
 import { complain } from '../print.ts'
 
@@ -18,10 +18,7 @@ export async function watch(
     const now = await stateOf(await files())
     if (now !== checked) {
       checked = now
-      await check().catch((error: unknown) => {
-        if (!(error instanceof BadInput)) throw error
-        complain(error.message)
-      })
+      await check().catch((error: unknown) => complain(badInputText(error)))
       if (!signal.aborted) complain('\nWaiting for changes. Ctrl-C ends it.\n')
     }
     await setTimeout(LOOKS_EVERY_MS)

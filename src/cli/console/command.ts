@@ -4,7 +4,8 @@ import { readConfig } from '../../features/definition/config.ts'
 import { configFileLines } from '../../features/definition/config-file.ts'
 import type { LabConsole } from '../../features/definition/console.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import { BadInput } from '../bad-input.ts'
+import { plural } from '../../kit/text.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { nameOf, openFile, STDIN } from '../files.ts'
 import { currentIo, processIo } from '../io.ts'
 import { configReaders, labsOnDisk } from '../loaders.ts'
@@ -33,7 +34,7 @@ export async function consoleCommand(
   const settings = options.config === undefined ? undefined : await settingsOf(lab, options.config)
   const session = open(settings?.config, settings?.servers)
   const skipped = await play(session, currentIo() === processIo && process.stdin.isTTY ? typed(session) : piped())
-  if (skipped > 0) complain(`Skipped ${skipped} ${skipped === 1 ? 'line' : 'lines'} of pasted output.`)
+  if (skipped > 0) complain(`Skipped ${plural(skipped, 'line')} of pasted output.`)
   return 0
 }
 
@@ -88,11 +89,7 @@ async function* piped(): AsyncGenerator<readonly string[]> {
   yield linesOf(pending)
 }
 
-function linesOf(bytes: Uint8Array): string[] {
-  const text = decodeText(bytes, 'standard input')
-  if (!text.ok) throw new BadInput(text.error)
-  return text.value.split(/\r\n|\r|\n/)
-}
+const linesOf = (bytes: Uint8Array): string[] => orBadInput(decodeText(bytes, 'standard input')).split(/\r\n|\r|\n/)
 
 async function settingsOf(lab: AnyLab, file: string): Promise<{ config: object; servers: number }> {
   if (file === STDIN) throw new BadInput('--config: expected a file, found standard input, which has the commands')
@@ -101,10 +98,9 @@ async function settingsOf(lab: AnyLab, file: string): Promise<{ config: object; 
   const opened = await openFile(file, `a file with settings of ${reader.system}`)
   if (!('text' in opened) || !reader.recognises(opened.text))
     throw new BadInput(`${nameOf(file)}: expected settings of ${reader.system}, such as key=value`)
-  const read = reader.read(opened.text, nameOf(file))
-  if (!read.ok) throw new BadInput(read.error)
-  const config = readConfig(lab, { ...read.value.implied, ...read.value.config }, [])
+  const read = orBadInput(reader.read(opened.text, nameOf(file)))
+  const config = readConfig(lab, { ...read.implied, ...read.config }, [])
   if (!config.ok) throw new BadInput(`${nameOf(file)}: ${config.error.replace('setup.config.', '')}`)
-  complain(configFileLines(read.value).join('\n'))
-  return { config: config.value, servers: read.value.servers }
+  complain(configFileLines(read).join('\n'))
+  return { config: config.value, servers: read.servers }
 }

@@ -1,15 +1,18 @@
 import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import { basename, join, resolve } from 'node:path'
 import { isLitter, MAX_FILES, type ReadFile, readClassFiles, type SourceFile } from '../../assignments/unpack.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 
-/** Reads the hand-ins in folders, zips and single files. `own` are the command's other files, which may lie among them. */
-export async function classFiles(given: readonly string[], own: readonly (string | undefined)[]): Promise<ReadFile[]> {
+/** Reads the hand-ins in folders, zips and single files, except the `skipped` paths, such as the CSV that is written. */
+export async function classFiles(
+  given: readonly string[],
+  skipped: readonly (string | undefined)[],
+): Promise<ReadFile[]> {
   const files: SourceFile[] = []
-  const left = new Set(own.flatMap((path) => (path === undefined ? [] : [resolve(path)])))
+  const leftOut = new Set(skipped.flatMap((path) => (path === undefined ? [] : [resolve(path)])))
   const seen = new Set<string>()
   const add = async (place: string, path: string): Promise<void> => {
-    if (files.length > MAX_FILES || left.has(resolve(place))) return
+    if (files.length > MAX_FILES || leftOut.has(resolve(place))) return
     const found = await stat(place).catch(() => null)
     if (found?.isDirectory() !== true) {
       // Reading a pipe or a device might never end.
@@ -28,7 +31,5 @@ export async function classFiles(given: readonly string[], own: readonly (string
       throw new BadInput(`${place}: expected a folder or a zip with hand-ins, found none`)
     await add(place, given.length === 1 ? '' : place.replaceAll('\\', '/').replace(/^(\.*\/)+|\/$/g, ''))
   }
-  const read = await readClassFiles(files)
-  if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  return orBadInput(await readClassFiles(files))
 }

@@ -17,7 +17,7 @@ import { NO_EXERCISE } from '../../assignments/students.ts'
 import type { ReadFile } from '../../assignments/unpack.ts'
 import type { Seeds } from '../../files/exercise/exercise.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { readTeachersText, warnOfText, expectOutput, makeFolder, readJobs, readSeeds, writeOutput } from '../files.ts'
 import { INTERRUPTED, interruptible } from '../io.ts'
 import { complain } from '../print.ts'
@@ -92,19 +92,17 @@ async function planOf(
   const plan = await planMarking(files, { assignment, exercise, seeds }, catalogue)
   if (plan.students.length === 0)
     throw new BadInput(`${given.join(', ')}: expected hand-ins (.json or .js), found none`)
-  if (plan.withheld.length > 0) {
-    const advice = `grade: ${NEEDS_SECRET}, which holds its secret. Give that file, or the course’s, as --assignment`
+  const advise = (advice: string): void => {
     if (plan.tasks.length === 0) throw new BadInput(advice)
     complain(advice)
   }
+  if (plan.withheld.length > 0)
+    advise(`grade: ${NEEDS_SECRET}, which holds its secret. Give that file, or the course’s, as --assignment`)
   for (const task of plan.tasks)
     if (task.type === 'written' && task.modelAnswerHash !== undefined)
       complain(`note: the model answer of “${task.title}” is only in an earlier copy of this assignment`)
-  if (plan.students.some(({ notes }) => notes.includes(NO_EXERCISE))) {
-    const advice = 'grade: --exercise NAME says which exercise the programs (.js) are for'
-    if (plan.tasks.length === 0) throw new BadInput(advice)
-    complain(advice)
-  }
+  if (plan.students.some(({ notes }) => notes.includes(NO_EXERCISE)))
+    advise('grade: --exercise NAME says which exercise the programs (.js) are for')
   // A sandbox that cannot start must not look like a class of failed programs.
   if (plan.tasks.some(({ type }) => type === 'exercise')) await (await import('../program/sandbox.ts')).sandbox()
   return { assignment, plan }
@@ -131,9 +129,8 @@ async function assignmentAt(file: string, catalogue: Catalogue): Promise<(handIn
     const { assignments } = await courseAt(file, new Map([[file, text]]))
     return (handIns) => assignmentOfCourse(file, [...assignments.values()], handIns)
   }
-  const read = await readAssignmentText(text, file, catalogue)
-  if (!read.ok) throw new BadInput(read.error)
-  return () => read.value
+  const read = orBadInput(await readAssignmentText(text, file, catalogue))
+  return () => read
 }
 
 function assignmentOfCourse(name: string, all: readonly Assignment[], handIns: readonly ReadFile[]): Assignment {
@@ -170,10 +167,7 @@ async function exerciseTask(name: string, tasks: readonly Task[] | null, catalog
 }
 
 /** A failing run is for the page. It holds the whole program. */
-function withoutRun(check: Check): Check {
-  const { run: _, ...rest } = check
-  return rest
-}
+const withoutRun = ({ run: _, ...check }: Check): Check => check
 
 async function markAll(plan: MarkPlan, places: readonly number[], jobs: number, catalogue: Catalogue) {
   const rows = new Map<number, Row>()

@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import { type Course, readCourseText } from '../../assignments/course/read-course.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
-import { BadInput } from '../bad-input.ts'
+import { badInputText, orBadInput } from '../bad-input.ts'
 import { builtInNames } from '../built-in.ts'
 import { nameOf, readTeachersText } from '../files.ts'
 import { catalogueOnDisk } from './catalogue.ts'
@@ -20,17 +20,14 @@ export async function courseAt(path: string, known: ReadonlyMap<string, string> 
       texts.set(file, text)
       return ok(text)
     } catch (error) {
-      if (error instanceof BadInput) return fail(error.message)
-      throw error
+      return fail(badInputText(error))
     }
   }
-  const text = await textAt(path, 'a course file')
-  if (!text.ok) throw new BadInput(text.error)
-  const read = await readCourseText(text.value, nameOf(path), {
+  const text = orBadInput(await textAt(path, 'a course file'))
+  const read = await readCourseText(text, nameOf(path), {
     ...catalogueOnDisk(),
     builtIn: builtInNames(),
     textOf: (name) => textAt(resolve(dirname(path), name.replaceAll('\\', '/')), 'a file'),
   })
-  if (!read.ok) throw new BadInput(read.error)
-  return { ...read.value, texts }
+  return { ...orBadInput(read), texts }
 }

@@ -10,7 +10,7 @@ import { readFirstValues } from '../../check/transactions/first-values.ts'
 import { type IsolationLevel, LEVELS } from '../../check/transactions/graph.ts'
 import { judgeTransactions } from '../../check/transactions/judge.ts'
 import { valueText } from '../../check/words.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { bytesOf, nameOf, readWhole } from '../files.ts'
 import { printJson } from '../print.ts'
 import { reportHistory } from './report.ts'
@@ -33,24 +33,19 @@ interface HistoryOptions {
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
   const [file] = files
   if (file === undefined || files.length > 1) throw new BadInput('history: expected one FILE')
-  const maxSteps = readSteps(options.maxSteps)
+  const maxSteps = options.maxSteps === undefined ? undefined : readWhole(options.maxSteps, '--max-steps', 0)
   const title = nameOf(file)
   const text = await readText(file)
-  if (isTextbookHistory(text)) return tellTextbookHistory(title, text, options, maxSteps ?? undefined)
+  if (isTextbookHistory(text)) return tellTextbookHistory(title, text, options, maxSteps)
   // The kind of history decides which options are valid, so its own faults come first.
-  const read = readHistoryFile(text, title)
-  if (!read.ok) throw new BadInput(read.error)
+  const history = orBadInput(readHistoryFile(text, title))
   // Elle's names are accepted, though the file itself shows which of the two it is.
   const isElle = options.model === 'list-append' || options.model === 'rw-register'
   const wanted = isElle ? null : readModel(options.model)
   const level = readLevel(options.level)
-  const history = read.value
   if ('transactions' in history) {
-    const odd = (['model', 'maxSteps'] as const).find(
-      (name) => options[name] !== undefined && !(name === 'model' && isElle),
-    )
-    if (odd !== undefined)
-      throw new BadInput(`--${odd === 'maxSteps' ? 'max-steps' : odd}: ${title} has transactions, which take --level`)
+    if (wanted !== null || maxSteps !== undefined)
+      throw new BadInput(`--${wanted === null ? 'max-steps' : 'model'}: ${title} has transactions, which take --level`)
     const first = options.initial === undefined ? null : readFirstValues(options.initial, history.transactions)
     if (first?.ok === false) throw new BadInput(`--initial: ${first.error}`)
     const judged = judgeTransactions(history.transactions, first?.value)
@@ -60,14 +55,12 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     throw new BadInput(`--${isElle ? 'model' : 'level'}: ${title} has no transactions; they would be marked :f :txn`)
   const name = wanted ?? history.suggested
   const initial = initialOf(history, name, options.initial)
-  const model = modelFor(name, history, initial)
-  if (!model.ok) throw new BadInput(`${title}:${model.error}`)
-  const found = checkHistory(model.value, history.operations, maxSteps === null ? {} : { maxSteps })
-  const ladder = judgeLevels(model.value, history.operations, found)
+  const model = orBadInput(modelFor(name, history, initial), `${title}:`)
+  const found = checkHistory(model, history.operations, maxSteps === undefined ? {} : { maxSteps })
+  const ladder = judgeLevels(model, history.operations, found)
   if (options.json === true) {
     const { lines, ends } = history
-    const answer = { model: name, initial: initial?.value ?? null, ...found, lines, ends, ladder }
-    printJson(answer)
+    printJson({ model: name, initial: initial?.value ?? null, ...found, lines, ends, ladder })
   } else reportHistory({ file: title, name, initial: initial?.says ?? null, history, found, ladder })
   return found.verdict === 'ok' ? 0 : 1
 }
@@ -120,10 +113,6 @@ function readLevel(name: string | undefined): IsolationLevel | null {
   const found = LEVELS.find((known) => known === plain)
   if (found === undefined) throw new BadInput(`--level: expected ${LEVELS.join(', ')}, found “${name}”`)
   return found
-}
-
-function readSteps(text: string | undefined): number | null {
-  return text === undefined ? null : readWhole(text, '--max-steps', 0)
 }
 
 async function readText(file: string): Promise<string> {

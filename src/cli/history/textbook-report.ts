@@ -3,7 +3,7 @@ import { valueOf } from '../../check/textbook/operation-text.ts'
 import { readTextbookHistory } from '../../check/textbook/read.ts'
 import { hasTimes } from '../../check/textbook/textbook-history.ts'
 import { firstValuesText, MODEL_WORDS, VERDICT_WORDS, verdictLines } from '../../check/textbook/verdict-words.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { complain, print, printJson } from '../print.ts'
 
 interface Options {
@@ -16,11 +16,10 @@ interface Options {
 /** Judges a typed history by each model. Returns 0 if it keeps `level`, by default the strongest that can be judged. */
 export function tellTextbookHistory(title: string, text: string, options: Options, maxSteps = 2_000_000): number {
   const notes: string[] = []
-  const read = readTextbookHistory(text, notes)
-  if (!read.ok) throw new BadInput(`${title}: ${read.error}`)
+  const read = orBadInput(readTextbookHistory(text, notes), `${title}: `)
   for (const note of notes) complain(`note: ${title}: ${note}`)
-  const { operations, initial } = read.value
-  const { initial: first, level: asked = hasTimes(read.value) ? 'linearizable' : 'sequential' } = options
+  const { operations, initial } = read
+  const { initial: first, level: asked = hasTimes(read) ? 'linearizable' : 'sequential' } = options
   const levels = CONSISTENCY_MODELS.join(', ')
   if (operations.length === 0) throw new BadInput(`${title}: expected operations, as in “P1: W(x)1”, found none`)
   if (options.model !== undefined)
@@ -38,8 +37,7 @@ export function tellTextbookHistory(title: string, text: string, options: Option
   else {
     print(`${title}: ${firstValuesText(history)}`)
     for (const [model, found] of judged) {
-      print('')
-      print(`${MODEL_WORDS[model].name}: ${VERDICT_WORDS[found.verdict]}`)
+      print('', `${MODEL_WORDS[model].name}: ${VERDICT_WORDS[found.verdict]}`)
       for (const line of verdictLines(history, model, found)) print(`  ${line}`)
     }
   }

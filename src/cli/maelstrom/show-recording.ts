@@ -3,7 +3,7 @@ import { formatInstant } from '../../base/units.ts'
 import { resultsOf } from '../../engine/checks/results.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
 import { readRecording } from '../../files/saved-runs/recording.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { currentIo } from '../io.ts'
 import { expectMethod, respond } from '../live/http.ts'
 import { labsOnDisk } from '../loaders.ts'
@@ -40,9 +40,7 @@ export async function serveRecording(path: string, port: number): Promise<void> 
 
 /** `netsplit run FILE`: replays a recording without its programs. Returns whether the fingerprint is the same. */
 export async function replayRecording(bytes: Uint8Array, name: string, isJson: boolean): Promise<boolean> {
-  const found = await readRecording(labsOnDisk(), bytes, name)
-  if (!found.ok) throw new BadInput(found.error)
-  const { read, end, outcome: recorded, commandLine } = found.value
+  const { read, end, outcome: recorded, commandLine } = orBadInput(await readRecording(labsOnDisk(), bytes, name))
   const timeline = new Timeline(read.lab, read.shared.run, { spacing: 0 })
   try {
     timeline.goTo(end.moment)

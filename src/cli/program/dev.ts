@@ -1,7 +1,7 @@
 import { unwatchFile, watchFile } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import type { SavedProgram } from '../../files/exercise/exercise.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, badInputText } from '../bad-input.ts'
 import { type Also, servePage } from '../page-server.ts'
 import { complain } from '../print.ts'
 import { interrupted, readPort } from '../serve.ts'
@@ -45,8 +45,7 @@ export async function followFile(
       for (const page of pages) page.write(eventOf(saved))
     } catch (error) {
       // Between two saves a file may be gone, or an exercise half written.
-      if (!(error instanceof BadInput)) throw error
-      complain(error.message)
+      complain(badInputText(error))
     }
   }
   const paths = [file, exercisePath(exercise ?? '')]

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { must } from '../../base/assert.ts'
 import { decodeText, roughText } from '../../base/decode-text.ts'
 import { type Attempt, beginAttempt, rewinds } from '../../engine/search/exercise.ts'
 import { exerciseProblem } from '../../hunt/exercise-problem.ts'
@@ -7,7 +8,7 @@ import { type Exercise, PROGRAM_LAB } from '../../files/exercise/exercise.ts'
 import { readExercise } from '../../files/exercise/exercise-file.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { compile } from '../../features/program/compile.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { bytesOf, nameOf } from '../files.ts'
 import { home } from '../home.ts'
 import { labsWithPrograms } from './labs.ts'
@@ -53,9 +54,7 @@ export async function readBoth(
 }
 
 export async function textOf(file: string, expected: string): Promise<string> {
-  const text = decodeText(await bytesOf(file, expected), nameOf(file))
-  if (!text.ok) throw new BadInput(text.error)
-  return withUnixLines(text.value)
+  return withUnixLines(orBadInput(decodeText(await bytesOf(file, expected), nameOf(file))))
 }
 
 const withUnixLines = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
@@ -71,16 +70,10 @@ const MOST_PROBLEMS = 10
 
 /** Prepares the tests. Throws `BadInput` if the exercise does not fit the lab. */
 export async function attemptOf({ code, exercise }: Submission): Promise<Attempt> {
-  const begun = await beginAttempt(await programLab(), exercise, code)
-  if (!begun.ok) throw new BadInput(`--exercise: ${begun.error}`)
-  return begun.value
+  return orBadInput(await beginAttempt(await programLab(), exercise, code), '--exercise: ')
 }
 
-async function programLab(): Promise<AnyLab> {
-  const load = labsWithPrograms()[PROGRAM_LAB]
-  if (load === undefined) throw new BadInput(`there is no lab called ${PROGRAM_LAB}`)
-  return await load()
-}
+const programLab = (): Promise<AnyLab> => must(labsWithPrograms()[PROGRAM_LAB], 'the lab for programs')()
 
 /** Refuses a program whose runs cannot be rewound. */
 export function expectRewinds(attempt: Attempt, { name }: Submission): void {
@@ -102,9 +95,7 @@ export async function exerciseOf(given: string): Promise<Exercise> {
   const expected = `an exercise (${exerciseNames().join(', ')}) or a file with one`
   const lab = await programLab()
   const text = await textOf(path, expected)
-  const read = readExercise(text, nameOf(path), (exercise) => exerciseProblem(lab, exercise))
-  if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  return orBadInput(readExercise(text, nameOf(path), (exercise) => exerciseProblem(lab, exercise)))
 }
 
 const folder = (): string => join(home.labs, PROGRAM_LAB, 'exercises')

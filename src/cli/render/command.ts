@@ -14,7 +14,7 @@ import {
 } from '../../features/run/clip.ts'
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput, refuseProblem } from '../bad-input.ts'
 import { expectOutput, fileOf, readInstant, readText, scenarioIn, sidesIn, tellNotes, writeOutput } from '../files.ts'
 import { currentIo, INTERRUPTED } from '../io.ts'
 import { lineText } from '../print.ts'
@@ -50,14 +50,12 @@ export async function renderCommand(args: readonly string[], options: Options): 
   const text = await readText(file)
   const { wanted, summary } = planOf(await filmedIn(text, file), format, options)
   const caption = options.caption === false ? '' : options.caption
-  const problem = captionProblem(caption)
-  if (problem !== null) throw new BadInput(`--${problem}`)
+  refuseProblem(captionProblem(caption), '--')
   await expectOutput(out, '--out')
-  const parsed = readScenarioText(text, file)
-  if (!parsed.ok) throw new BadInput(parsed.error)
+  const scenario = orBadInput(readScenarioText(text, file)).value as object
   const made = await makeInBrowser(
     renderOnPage,
-    { scenario: parsed.value.value as object, wanted: { ...wanted, caption } },
+    { scenario, wanted: { ...wanted, caption } },
     {
       command: 'render',
       unit: 'frame',
@@ -98,8 +96,7 @@ function planOf(filmed: Filmed, format: RenderOptions['format'], options: Option
   const to = end ?? filmed.keyMoment(from ?? 0)
   const own = usualSpeed(filmed.speed, to - (from ?? 0))
   const clip = { format, from: from ?? 0, to, speed: options.speed === undefined ? own : readFactor(options.speed) }
-  const problem = clipProblem(clip)
-  if (problem !== null) throw new BadInput(`--${problem}`)
+  refuseProblem(clipProblem(clip), '--')
   const { width, height, fps } = CLIP_FORMATS[format]
   const frames = instantsOf(clip).length
   return {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { extname } from 'node:path'
 import { noSlidesReason, SLIDE_FORMATS, type SlideOptions, slidesProblem } from '../../features/run/slides.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput, refuseProblem } from '../bad-input.ts'
 import { expectOutput, fileOf, nameOf, readText, scenarioIn, sidesIn, tellNotes, writeOutput } from '../files.ts'
 import { currentIo, INTERRUPTED } from '../io.ts'
 import { lineText } from '../print.ts'
@@ -20,8 +20,7 @@ export async function slidesCommand(args: readonly string[], { out = '', ...opti
   if (format === undefined)
     throw new BadInput(`--out: expected a file ending in .pptx or .pdf, found ${out ? `“${out}”` : 'none'}`)
   const wanted = { ...options, format }
-  const problem = slidesProblem(wanted)
-  if (problem !== null) throw new BadInput(`--${problem}`)
+  refuseProblem(slidesProblem(wanted), '--')
   const file = fileOf(given)
   const content = await lessonIn(await readText(file), file)
   await expectOutput(out, '--out')
@@ -43,9 +42,7 @@ async function lessonIn(text: string, file: string): Promise<object> {
   const told = 'sides' in read ? { ...read.sides[0].scenario, ...read } : read.scenario
   const reason = noSlidesReason(told)
   if (reason !== null) throw new BadInput(`${nameOf(file)}: ${reason}; “netsplit render” saves a picture or a video`)
-  const parsed = readScenarioText(text, file)
-  if (!parsed.ok) throw new BadInput(parsed.error)
-  return parsed.value.value as object
+  return orBadInput(readScenarioText(text, file)).value as object
 }
 
 /** Runs in the browser. */

@@ -2,7 +2,7 @@ import type { ConfigContext, ConfigFile } from '../../features/definition/config
 import { readScenarioFile } from '../../files/scenario/scenario-file.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import type { ScenarioFile } from '../../files/scenario/scenario-schema.ts'
-import { BadInput } from '../bad-input.ts'
+import { BadInput, orBadInput } from '../bad-input.ts'
 import { nameOf, openFile, scenarioIn, STDIN } from '../files.ts'
 import { configReaders, labsOnDisk } from '../loaders.ts'
 
@@ -24,11 +24,9 @@ export async function configFor(config: string, scenario: string, file: string):
     throw new BadInput(`${nameOf(config)}: expected settings of ${reader.system}, such as key=value`)
   const parsed = readScenarioText(scenario, file)
   const own = (parsed.ok && (parsed.value.value as ScenarioFile).setup?.config) || {}
-  return await fitted(scenario, file, (ignore) => {
-    const read = reader.read(opened.text, nameOf(config), { config: own, ...(ignore && { ignore }) })
-    if (!read.ok) throw new BadInput(read.error)
-    return read.value
-  })
+  return await fitted(scenario, file, (ignore) =>
+    orBadInput(reader.read(opened.text, nameOf(config), { config: own, ...(ignore && { ignore }) })),
+  )
 }
 
 /**

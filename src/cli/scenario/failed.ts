@@ -20,7 +20,7 @@ interface Failed {
 }
 
 /** The report of a failed scenario. */
-export interface FailedWords {
+interface FailedWords {
   /** Each thing that failed with what had happened by then, how to run it again, and how to see it on the page. */
   lines: string[]
   /** The URL suffix that opens the run at its first failure. */

@@ -53,7 +53,7 @@ export async function searchCommand(rest: readonly string[], options: Options): 
   const line = new StatusLine()
   const begun = performance.now()
   const seconds = (): number => (performance.now() - begun) / 1000
-  const report = orBadInput(
+  const report = orBadOption(
     await interruptible((signal) =>
       runSearch(start, { ...limits, signal, onProgress: (progress) => line.show(progressText(progress, seconds())) }),
     ),
@@ -75,7 +75,7 @@ export async function searchCommand(rest: readonly string[], options: Options): 
 }
 
 /** An error about a field of the library is about the option of that name. */
-function orBadInput<T>(result: Result<T>): T {
+function orBadOption<T>(result: Result<T>): T {
   if (result.ok) return result.value
   throw new BadInput(result.about ? `--${result.error}` : `search: ${result.error}`)
 }
@@ -109,8 +109,8 @@ async function readStart(rest: readonly string[], options: Options): Promise<Sta
     const attempt = await attemptOf(submission)
     expectRewinds(attempt, submission)
     const text = isProgram(invariant) ? await textOf(invariant, 'a file with an invariant') : invariant
-    const code = text === undefined ? attempt.code : orBadInput(withInvariant(attempt.code, text))
-    return orBadInput(await programStart({ ...attempt, code }, servers))
+    const code = text === undefined ? attempt.code : orBadOption(withInvariant(attempt.code, text))
+    return orBadOption(await programStart({ ...attempt, code }, servers))
   }
   const misplaced = (['trust', 'exercise', 'invariant'] as const).find((name) => (options[name] ?? false) !== false)
   if (misplaced !== undefined) throw new BadInput(`--${misplaced}: expected a program (.js), found “${target}”`)
@@ -120,7 +120,7 @@ async function readStart(rest: readonly string[], options: Options): Promise<Sta
   if (!isFile && /^[\w-]+$/.test(target)) {
     const names = Object.keys(labs)
     if (names.includes(target))
-      return orBadInput(await smallStart(await must(labs[target], 'the lab')(), mistake, { servers }))
+      return orBadOption(await smallStart(await must(labs[target], 'the lab')(), mistake, { servers }))
     throw new BadInput(
       `search: expected a lab, a scenario or a program, found “${nameOf(target)}”${didYouMean(target, names)}`,
     )
@@ -129,5 +129,5 @@ async function readStart(rest: readonly string[], options: Options): Promise<Sta
   const file = fileOf(target)
   const { lab, scenario } = await scenarioIn(await readText(file), file)
   tellNotes(file, { scenario })
-  return orBadInput(await scenarioStart(lab, scenario, mistake))
+  return orBadOption(await scenarioStart(lab, scenario, mistake))
 }
