@@ -13,6 +13,11 @@ export interface CommandEntry {
   load(): Promise<(args: readonly string[], options: never) => number | Promise<number>>
 }
 
+/** A command's options as they were typed: those with a value, and the switches. */
+export type Given<Valued extends string, Switch extends string = never> = {
+  [Name in Valued | Switch]?: (Name extends Valued ? string : boolean) | undefined
+}
+
 const JSON_OUTPUT = { '--json': 'print JSON' }
 const STRICT = { '--strict': 'fail an expectation that had nothing to check, instead of warning' }
 const JOBS = { '--jobs <N>': 'the number of processes; one for each core by default' }

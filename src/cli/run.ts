@@ -11,6 +11,7 @@ import type { OpenedFile } from '../files/scenario/opened-file.ts'
 import { readScenarioOf, type Scenario } from '../files/scenario/scenario.ts'
 import type { Sided } from '../files/comparison/sides.ts'
 import { BadInput, badInputText, orBadInput } from './bad-input.ts'
+import type { Given } from './command-list.ts'
 import { stoppedText, wordsOfFailed } from './scenario/failed.ts'
 import { expectationText } from './scenario/expectation-text.ts'
 import { bytesOf, fileOf, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
@@ -28,17 +29,7 @@ import { gapIn } from '../features/run/kept.ts'
 import { badNewsLines } from './scenario/bad-news.ts'
 import { captionLine } from './scenario/caption-line.ts'
 
-interface Options {
-  json?: boolean | undefined
-  strict?: boolean | undefined
-  explain?: boolean | undefined
-  seed?: string | undefined
-  config?: string | undefined
-  input?: string | undefined
-  exercise?: string | undefined
-  only?: string | undefined
-  level?: string | undefined
-}
+type Options = Given<'seed' | 'config' | 'input' | 'exercise' | 'only' | 'level', 'json' | 'strict' | 'explain'>
 
 /**
  * `run FILE... [--json] [--seed S] [--config FILE]`: 0 if every scenario passed, 1 if one failed, 2 if a file cannot be

@@ -1,4 +1,5 @@
 import { BadInput } from './bad-input.ts'
+import type { Given } from './command-list.ts'
 import { type HttpOptions, serveHttp } from './live/command.ts'
 import { currentIo } from './io.ts'
 import { openInBrowser, type PageServer, servePage } from './page-server.ts'
@@ -7,7 +8,7 @@ import { momentLink, type MomentOptions } from './scenario/moment-link.ts'
 
 const PORT = 4173
 
-type Options = HttpOptions & MomentOptions & { port?: string | undefined; http?: boolean | undefined }
+type Options = HttpOptions & MomentOptions & Given<'port', 'http'>
 
 /**
  * `serve`: the page on this machine, until it is interrupted. With a file, it opens that run in the browser.

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, readJobs, readSeed, readSeeds, readWhole, STDIN, writeOutput } from '../files.ts'
 import { interruptible } from '../io.ts'
 import { complain } from '../print.ts'
@@ -15,17 +16,8 @@ import { type ReportOptions, tellCheck } from './report.ts'
 import { scenarioFiles } from './scenario-files.ts'
 import { watch } from './watch.ts'
 
-interface Options extends ReportOptions {
-  seeds?: string | undefined
-  seed?: string | undefined
-  exercise?: string | undefined
-  jobs?: string | undefined
-  maxFailures?: string | undefined
-  shard?: string | undefined
-  report?: string | undefined
-  strict?: boolean | undefined
-  watch?: boolean | undefined
-}
+type Options = ReportOptions &
+  Given<'seeds' | 'seed' | 'exercise' | 'jobs' | 'maxFailures' | 'shard' | 'report', 'strict' | 'watch'>
 
 /** `check FOLDER...` or `check PROGRAM`: 0 if all passed, 1 if one failed, 2 if one cannot be read, 130 after Ctrl-C. */
 export async function checkCommand(given: readonly string[], options: Options): Promise<number> {

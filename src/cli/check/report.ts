@@ -1,3 +1,4 @@
+import type { Given } from '../command-list.ts'
 import { writeOutput } from '../files.ts'
 import { currentIo, INTERRUPTED } from '../io.ts'
 import { complain, printJson } from '../print.ts'
@@ -7,11 +8,7 @@ import { annotations } from './github.ts'
 import { junitXml } from './junit.ts'
 import { tellChecked } from './table.ts'
 
-export interface ReportOptions {
-  json?: boolean | undefined
-  junit?: string | undefined
-  github?: boolean | undefined
-}
+export type ReportOptions = Given<'junit', 'json' | 'github'>
 
 /** Writes the table or JSON, JUnit XML and annotations. Returns the exit code. */
 export async function tellCheck(

@@ -6,6 +6,7 @@ import type { LabConsole } from '../../features/definition/console.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { plural } from '../../kit/text.ts'
 import { BadInput, orBadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { nameOf, openFile, STDIN } from '../files.ts'
 import { currentIo, processIo } from '../io.ts'
 import { configReaders, labsOnDisk } from '../loaders.ts'
@@ -16,10 +17,7 @@ const MAX_PENDING_BYTES = 20_000_000
 const NEWLINE = 0x0a
 
 /** `console LAB [--config FILE]`: the real system's command-line client, on a simulated cluster. */
-export async function consoleCommand(
-  rest: readonly string[],
-  options: { config?: string | undefined },
-): Promise<number> {
+export async function consoleCommand(rest: readonly string[], options: Given<'config'>): Promise<number> {
   const [name = '', surplus] = rest
   const labs = labsOnDisk()
   const lab = surplus === undefined && Object.hasOwn(labs, name) ? await labs[name]?.() : undefined

@@ -1,5 +1,6 @@
 import { judge, MOST_DEVIATION } from '../../files/scenario/judge.ts'
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { readJobs, readSeed } from '../files.ts'
 import { home } from '../home.ts'
 import { figureChecksOnDisk, type LabFigureCheck } from '../loaders.ts'
@@ -9,14 +10,7 @@ import { columnCount, type Task } from './trials.ts'
 import { printJson, printText } from '../print.ts'
 import { figuresOf } from '../../features/definition/figures.ts'
 
-interface Options {
-  lab?: string | undefined
-  only?: string | undefined
-  short?: boolean | undefined
-  json?: boolean | undefined
-  seed?: string | undefined
-  jobs?: string | undefined
-}
+type Options = Given<'lab' | 'only' | 'seed' | 'jobs', 'short' | 'json'>
 
 /**
  * `figures [--lab LAB] [--only ID] [--short] [--json] [--seed S] [--jobs N]`: runs the labs' figure checks on all cores

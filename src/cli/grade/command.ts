@@ -18,6 +18,7 @@ import type { ReadFile } from '../../assignments/unpack.ts'
 import type { Seeds } from '../../files/exercise/exercise.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput, orBadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { readTeachersText, warnOfText, expectOutput, makeFolder, readJobs, readSeeds, writeOutput } from '../files.ts'
 import { INTERRUPTED, interruptible } from '../io.ts'
 import { complain } from '../print.ts'
@@ -31,8 +32,7 @@ import { courseAt } from './course-on-disk.ts'
 import { processMarker } from './marker.ts'
 import { type GradePart, type MarksOptions, tellMarks } from './report.ts'
 
-type Options = MarksOptions &
-  Partial<Record<'assignment' | 'exercise' | 'seeds' | 'jobs' | 'shard' | 'report' | 'feedback', string>>
+type Options = MarksOptions & Given<'assignment' | 'exercise' | 'seeds' | 'jobs' | 'shard' | 'report' | 'feedback'>
 
 /** `grade FOLDER`: 0 if the table was written, whatever the marks; 2 if there is none; 130 after Ctrl-C. */
 export async function gradeCommand(given: readonly string[], options: Options): Promise<number> {

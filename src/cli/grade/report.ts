@@ -14,13 +14,11 @@ import {
   weightOf,
 } from '../../assignments/marks.ts'
 import type { Seeds } from '../../files/exercise/exercise.ts'
+import type { Given } from '../command-list.ts'
 import { writeOutput } from '../files.ts'
 import { print, printJson, printTable } from '../print.ts'
 
-export interface MarksOptions {
-  csv?: string | undefined
-  json?: boolean | undefined
-}
+export type MarksOptions = Given<'csv', 'json'>
 
 /** What a shard of `grade` stores in its report: its own rows, and their places in the whole table. */
 export type GradePart = Marks & { places: readonly number[] }

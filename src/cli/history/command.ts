@@ -11,6 +11,7 @@ import { type IsolationLevel, LEVELS } from '../../check/transactions/graph.ts'
 import { judgeTransactions } from '../../check/transactions/judge.ts'
 import { valueText } from '../../check/words.ts'
 import { BadInput, orBadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { bytesOf, nameOf, readWhole } from '../files.ts'
 import { printJson } from '../print.ts'
 import { reportHistory } from './report.ts'
@@ -18,13 +19,7 @@ import { tellTransactions } from './transactions-report.ts'
 import { tellTextbookHistory } from './textbook-report.ts'
 import { isTextbookHistory } from '../../check/textbook/read.ts'
 
-interface HistoryOptions {
-  model?: string | undefined
-  initial?: string | undefined
-  maxSteps?: string | undefined
-  level?: string | undefined
-  json?: boolean | undefined
-}
+type HistoryOptions = Given<'model' | 'initial' | 'maxSteps' | 'level', 'json'>
 
 /**
  * `history FILE [--model NAME] [--initial VALUE] [--max-steps N] [--json]`: 0 if it is linearizable, else 1.

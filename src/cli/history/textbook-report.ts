@@ -4,14 +4,10 @@ import { readTextbookHistory } from '../../check/textbook/read.ts'
 import { hasTimes } from '../../check/textbook/textbook-history.ts'
 import { firstValuesText, MODEL_WORDS, VERDICT_WORDS, verdictLines } from '../../check/textbook/verdict-words.ts'
 import { BadInput, orBadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { complain, print, printJson } from '../print.ts'
 
-interface Options {
-  model?: string | undefined
-  level?: string | undefined
-  initial?: string | undefined
-  json?: boolean | undefined
-}
+type Options = Given<'model' | 'level' | 'initial', 'json'>
 
 /** Judges a typed history by each model. Returns 0 if it keeps `level`, by default the strongest that can be judged. */
 export function tellTextbookHistory(title: string, text: string, options: Options, maxSteps = 2_000_000): number {

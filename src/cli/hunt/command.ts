@@ -5,6 +5,7 @@ import type { Found, HuntAnswer, Kept, HuntTargetNames } from '../../hunt/task.t
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import { BadInput } from '../bad-input.ts'
 import { didYouMean, inCaseOf } from '../../base/did-you-mean.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, readJobs, readSeeds, readTime } from '../files.ts'
 import { home } from '../home.ts'
 import { INTERRUPTED, interruptible } from '../io.ts'
@@ -16,25 +17,12 @@ import { type Notes, readNotes, writeNotes } from './notes.ts'
 import { Progress } from '../progress.ts'
 import { digestOf, writeShardReport } from '../shards/report.ts'
 import { readShard, type Shard } from '../shards/shard.ts'
-import { tellHunt } from './report.ts'
+import { type HuntReportOptions, tellHunt } from './report.ts'
 import { carryOut, type HuntOrder } from './orders.ts'
 import { complain } from '../print.ts'
 
-interface Options {
-  seeds?: string | undefined
-  time?: string | undefined
-  junit?: string | undefined
-  report?: string | undefined
-  faults?: string | undefined
-  mistake?: string | undefined
-  jobs?: string | undefined
-  shard?: string | undefined
-  out?: string | undefined
-  json?: boolean | undefined
-  exercise?: string | undefined
-  trust?: boolean | undefined
-}
-
+type Options = HuntReportOptions &
+  Given<'seeds' | 'time' | 'report' | 'faults' | 'mistake' | 'jobs' | 'shard' | 'exercise', 'trust'>
 type Program = HuntOrder['program']
 type HuntPool = TaskRunner<HuntOrder, HuntAnswer>
 

@@ -3,6 +3,7 @@ import { fewestOf, smallestOf } from '../../hunt/choice.ts'
 import type { Kept, HuntTargetNames } from '../../hunt/task.ts'
 import { SETTLES } from '../../hunt/trial.ts'
 import { huntJunitXml } from '../check/junit.ts'
+import type { Given } from '../command-list.ts'
 import { writeOutput } from '../files.ts'
 import { printJson, printText } from '../print.ts'
 import type { Notes } from './notes.ts'
@@ -15,14 +16,10 @@ export interface HuntPart extends Totals {
   shrunk: readonly Kept[]
 }
 
-interface Options {
-  json?: boolean | undefined
-  junit?: string | undefined
-  out?: string | undefined
-}
+export type HuntReportOptions = Given<'junit' | 'out', 'json'>
 
 /** Reports the parts as one hunt, with the smallest scenario of each violated property. Returns the exit code. */
-export async function tellHunt(parts: readonly HuntPart[], { json, junit, out }: Options): Promise<number> {
+export async function tellHunt(parts: readonly HuntPart[], { json, junit, out }: HuntReportOptions): Promise<number> {
   const { huntTarget } = parts[0] as HuntPart
   const sum = (key: 'runs' | 'events' | 'undecided'): number => parts.reduce((all, part) => all + part[key], 0)
   const found = parts.flatMap((part) => part.found).toSorted((a, b) => a.seed - b.seed)

@@ -1,14 +1,12 @@
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, writeOutput } from '../files.ts'
 import { servePage } from '../page-server.ts'
 import { print } from '../print.ts'
 import { startCluster } from './cluster.ts'
 import { pageRoutes } from './page-routes.ts'
 
-export interface HttpOptions {
-  httpPorts?: string | undefined
-  save?: string | undefined
-}
+export type HttpOptions = Given<'httpPorts' | 'save'>
 
 /** `serve raft --http`: runs a cluster and its page until `end` resolves. */
 export async function serveHttp(

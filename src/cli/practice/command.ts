@@ -15,6 +15,7 @@ import {
   withoutKey,
 } from '../../practice/question.ts'
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, readSeed, writeOutput } from '../files.ts'
 import { practiceKinds } from '../loaders.ts'
 import { print, printJson, printTable } from '../print.ts'
@@ -22,7 +23,7 @@ import { browsers } from '../render/browsers.ts'
 
 type Valued =
   'seed' | 'difficulty' | 'questionVersion' | 'count' | 'format' | 'out' | 'key' | 'versions' | 'title' | 'note'
-type Options = Partial<Record<Valued, string> & Record<'list' | 'json', boolean>>
+type Options = Given<Valued, 'list' | 'json'>
 
 /** `netsplit practice`: lists the kinds, prints questions, or exports them. */
 export async function practiceCommand(names: readonly string[], options: Options): Promise<number> {

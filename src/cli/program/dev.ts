@@ -2,15 +2,13 @@ import { unwatchFile, watchFile } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import type { SavedProgram } from '../../files/exercise/exercise.ts'
 import { BadInput, badInputText } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { type Also, servePage } from '../page-server.ts'
 import { complain } from '../print.ts'
 import { interrupted, readPort } from '../serve.ts'
 import { exercisePath, problemLines, readBoth } from './read.ts'
 
-interface Options {
-  exercise?: string | undefined
-  port?: string | undefined
-}
+type Options = Given<'exercise' | 'port'>
 
 /** `dev PROGRAM --exercise NAME [--port N]`: serves the page, which runs the program again after each save. */
 export async function devCommand(files: readonly string[], options: Options): Promise<number> {

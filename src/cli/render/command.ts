@@ -15,16 +15,13 @@ import {
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput, orBadInput, refuseProblem } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, fileOf, readInstant, readText, scenarioIn, sidesIn, tellNotes, writeOutput } from '../files.ts'
 import { currentIo, INTERRUPTED } from '../io.ts'
 import { lineText } from '../print.ts'
 import { makeInBrowser, type PageGlobals } from './in-browser.ts'
 
-interface Options {
-  out?: string
-  from?: string
-  to?: string
-  speed?: string
+interface Options extends Given<'out' | 'from' | 'to' | 'speed'> {
   /** False for `--no-caption`. */
   caption?: string | false
 }

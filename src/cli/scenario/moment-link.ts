@@ -1,13 +1,11 @@
 import { MAX_LINK, writeLink } from '../../files/saved-runs/link.ts'
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { fileOf, KINDS, nameOf, openFile, readInstant, readSeed, scenarioIn, tellNotes } from '../files.ts'
 import { linkAt, pageId } from '../replay.ts'
 import { readSaved } from '../verify.ts'
 
-export interface MomentOptions {
-  seed?: string | undefined
-  at?: string | undefined
-}
+export type MomentOptions = Given<'seed' | 'at'>
 
 /** The URL fragment that opens a saved run at its moment, or a scenario at `--at`. */
 export async function momentLink(given: string, options: MomentOptions): Promise<string> {

@@ -5,6 +5,7 @@ import { MAX_BOUND, MAX_SERVERS } from '../../search/start.ts'
 import { PROGRAM_LAB } from '../../files/exercise/exercise.ts'
 import { BadInput } from '../bad-input.ts'
 import { didYouMean } from '../../base/did-you-mean.ts'
+import type { Given } from '../command-list.ts'
 import {
   expectOutput,
   fileOf,
@@ -27,18 +28,8 @@ import { progressText, reportLines } from './report.ts'
 import { BOUND_NAMES, runSearch, type SearchLimits } from './run-search.ts'
 import { programStart, scenarioStart, smallStart, type Start } from './start.ts'
 
-type Named =
-  | (typeof BOUND_NAMES)[number]
-  | 'exercise'
-  | 'mistake'
-  | 'goal'
-  | 'maxStates'
-  | 'time'
-  | 'out'
-  | 'from'
-  | 'servers'
-  | 'invariant'
-type Options = Partial<Record<Named, string>> & { json?: boolean; trust?: boolean; stuck?: boolean }
+type Limit = (typeof BOUND_NAMES)[number] | 'goal' | 'from' | 'maxStates' | 'time'
+type Options = Given<Limit | 'exercise' | 'mistake' | 'servers' | 'invariant' | 'out', 'json' | 'trust' | 'stuck'>
 
 const EXIT_CODES = { safe: 0, reached: 0, broken: 1, unreachable: 1, unfinished: 3 } as const
 

@@ -5,6 +5,7 @@ import type { SurveyPlan } from '../../features/survey/plan.ts'
 import { surveyTable } from '../../features/survey/words.ts'
 import { surveyCsv } from '../../files/survey/survey-csv.ts'
 import { BadInput } from '../bad-input.ts'
+import type { Given } from '../command-list.ts'
 import { expectOutput, fileOf, readJobs, readSeeds, readText, scenarioIn, STDIN, writeOutput } from '../files.ts'
 import { INTERRUPTED, interruptible } from '../io.ts'
 import { complain, print, printJson, printTable } from '../print.ts'
@@ -16,10 +17,7 @@ import { findSurvey, planNamed, planScenario, surveyNames } from './request.ts'
 import { siteOutputs } from './site-report.ts'
 import { labOfSiteSurvey, planSites } from './sites.ts'
 
-type Options = Partial<Record<'vary' | 'compare' | 'set' | 'seeds' | 'metric' | 'csv' | 'jobs', string>> & {
-  json?: boolean
-  allFailures?: boolean
-}
+type Options = Given<'vary' | 'compare' | 'set' | 'seeds' | 'metric' | 'csv' | 'jobs', 'json' | 'allFailures'>
 
 /** `survey NAME|SCENARIO`. The results do not depend on `--jobs`. */
 export async function surveyCommand([target, ...more]: readonly string[], options: Options): Promise<number> {
