@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { createReadStream, existsSync, statSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -20,8 +21,7 @@ export type Also = (path: string, response: ServerResponse, request: IncomingMes
  * use.
  */
 export async function servePage(port = 0, also: Also = () => false): Promise<PageServer> {
-  if (!existsSync(join(home.page, 'index.html')))
-    throw new BadInput(`${home.page}: expected the built page, found none; npm run build makes it`)
+  expectBuiltPage()
   const server = createServer((request, response) => {
     const [path = '/'] = (request.url ?? '/').split('?')
     if (also(path, response, request)) return
@@ -33,12 +33,14 @@ export async function servePage(port = 0, also: Also = () => false): Promise<Pag
   return { url: `http://127.0.0.1:${taken}/`, close: () => close(server) }
 }
 
+export function expectBuiltPage(): void {
+  if (!existsSync(join(home.page, 'index.html')))
+    throw new BadInput(`${home.page}: expected the built page, found none; npm run build makes it`)
+}
+
 function answer(path: string, response: ServerResponse): void {
   const file = fileAt(path)
-  if (file === null) {
-    response.writeHead(404, { 'content-type': 'text/plain' }).end('not found')
-    return
-  }
+  if (file === null) return void response.writeHead(404, { 'content-type': 'text/plain' }).end('not found')
   // Files under `assets` carry a hash of their content in their name.
   const cached = path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache'
   response.writeHead(200, {
@@ -57,7 +59,8 @@ function fileAt(path: string): string | null {
   return statSync(file, { throwIfNoEntry: false })?.isFile() === true ? file : null
 }
 
-function decoded(path: string): string | null {
+/** Null if the text is not percent-encoded UTF-8. */
+export function decoded(path: string): string | null {
   try {
     return decodeURIComponent(path)
   } catch {
@@ -77,13 +80,10 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** Listens on loopback. Errors name the `option` that chose the port. */
-export function listen(server: Server, port: number, option = '--port'): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) => {
-      const why = { EADDRINUSE: 'is taken', EACCES: 'needs more rights' }[error.code ?? '']
-      reject(why === undefined ? error : new BadInput(`${option}: ${port} ${why}, choose another`))
-    })
-    server.listen(port, '127.0.0.1', resolve)
+export async function listen(server: Server, port: number, option = '--port'): Promise<void> {
+  await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: NodeJS.ErrnoException) => {
+    const why = { EADDRINUSE: 'is taken', EACCES: 'needs more rights' }[error.code ?? '']
+    throw why === undefined ? error : new BadInput(`${option}: ${port} ${why}, choose another`)
   })
 }
 

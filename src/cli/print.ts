@@ -1,3 +1,4 @@
+import { styleText } from 'node:util'
 import { currentIo } from './io.ts'
 
 /**
@@ -16,13 +17,8 @@ export function print(...lines: readonly string[]): void {
   for (const line of lines) currentIo().out(`${withVerdictInColor(lineText(line))}\n`)
 }
 
-/** The codes that start and end each style. */
-const STYLES = { bold: [1, 22], red: [31, 39], green: [32, 39], cyan: [36, 39] } as const
-
-export function paint(style: keyof typeof STYLES, text: string): string {
-  const [start, end] = STYLES[style]
-  return currentIo().hasColors ? `\u001B[${start}m${text}\u001B[${end}m` : text
-}
+export const paint = (style: 'bold' | 'red' | 'green' | 'cyan', text: string): string =>
+  currentIo().hasColors ? styleText(style, text, { validateStream: false }) : text
 
 /** Reports begin a line with its verdict. */
 const withVerdictInColor = (line: string): string =>

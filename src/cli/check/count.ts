@@ -35,16 +35,14 @@ export function upTo(runs: readonly Run[], failures: number): Run[] {
   return runs.toSorted((a, b) => a.seed - b.seed).filter(({ failure }) => (failure === null ? left : left--) > 0)
 }
 
+/** The first of each kind, in the order in which the kinds appear. */
+export const firstOfEachKind = <T>(items: readonly T[], kindOf: (item: T) => string): T[] =>
+  [...Map.groupBy(items, kindOf).values()].map(([first]) => first as T)
+
 function warningsOf(runs: readonly Run[]): NonNullable<Checked['warnings']> {
-  const kinds = new Map<string, { seed: number; text: string }>()
-  for (const { seed, warnings = [] } of runs) {
-    for (const text of warnings) {
-      // Times differ from seed to seed.
-      const kind = text.replaceAll(/\d+\.\d+/g, '')
-      if (!kinds.has(kind)) kinds.set(kind, { seed, text })
-    }
-  }
-  return [...kinds.values()]
+  const all = runs.flatMap(({ seed, warnings = [] }) => warnings.map((text) => ({ seed, text })))
+  // Times differ from seed to seed.
+  return firstOfEachKind(all, ({ text }) => text.replaceAll(/\d+\.\d+/g, ''))
 }
 
 function failuresOf(runs: readonly Run[]): Failure[] {

@@ -26,7 +26,7 @@ export async function tellCheck(
   }
   const rows = checked.map((each) => ({ ...each, took: undefined }))
   if (json === true) printJson({ [`${what}s`]: rows, unreadable, outcome })
-  else tellChecked(checked, unreadable, what, stopped)
+  else tellChecked(checked, { what, unreadable, stopped })
   if (junit !== undefined) await writeOutput(junit, '--junit', junitXml(checked, unreadable, interrupted))
   // Annotations stay out of the JSON output.
   if (github === true || currentIo().env['GITHUB_ACTIONS'] === 'true')

@@ -44,31 +44,24 @@ function spanOf(students: readonly Row[]): Seeds {
   return others.reduce((a, b) => ({ first: Math.min(a.first, b.first), last: Math.max(a.last, b.last) }), one)
 }
 
+interface Column {
+  head: string
+  cell(row: Row): string
+  isHidden?: boolean
+}
+
 function printMarks({ seeds, tasks, students, skipped }: Marks): void {
-  const only = (isShown: boolean, head: string, cell: (row: Row) => string) => (isShown ? [{ head, cell }] : [])
+  const cellOfTask = (i: number) => (row: Row) => String(row.tasks[i]?.mark ?? 'not marked yet')
   const ifRead = (cell: (row: Row) => string) => (row: Row) => (row.isUnreadable ? '' : cell(row))
-  const columns = [
-    { head: 'name', cell: (row: Row) => row.name },
-    ...only(
-      students.some(({ id }) => id !== ''),
-      'id',
-      (row) => row.id,
-    ),
-    { head: 'mark', cell: (row: Row) => (row.isUnreadable ? 'not marked' : totalText(row, 'mark')) },
-    ...only(
-      hasWeights(tasks),
-      'weighted',
-      ifRead((row) => totalText(row, 'weighted')),
-    ),
-    ...tasks.flatMap((_, i) =>
-      only(
-        tasks.length > 1,
-        `task ${i + 1}`,
-        ifRead((row) => String(row.tasks[i]?.mark ?? 'not marked yet')),
-      ),
-    ),
-    { head: 'first problem', cell: (row: Row) => remarksOf(row, tasks)[row.isUnreadable ? 0 : row.notes.length] ?? '' },
+  const all: Column[] = [
+    { head: 'name', cell: (row) => row.name },
+    { head: 'id', cell: (row) => row.id, isHidden: students.every(({ id }) => id === '') },
+    { head: 'mark', cell: (row) => (row.isUnreadable ? 'not marked' : totalText(row, 'mark')) },
+    { head: 'weighted', cell: ifRead((row) => totalText(row, 'weighted')), isHidden: !hasWeights(tasks) },
+    ...tasks.map((_, i) => ({ head: `task ${i + 1}`, cell: ifRead(cellOfTask(i)), isHidden: tasks.length === 1 })),
+    { head: 'first problem', cell: (row) => remarksOf(row, tasks)[row.isUnreadable ? 0 : row.notes.length] ?? '' },
   ]
+  const columns = all.filter(({ isHidden }) => !isHidden)
   const weight = (task: Marks['tasks'][number]) => (hasWeights(tasks) ? `, weight ${weightOf(task)}` : '')
   const average = (i: number) => averageOf(students, (row) => row.tasks[i]?.mark) ?? 'none'
   for (const [i, task] of tasks.entries())

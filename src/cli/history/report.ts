@@ -1,3 +1,4 @@
+import { count } from '../../search/words.ts'
 import { print, printTable } from '../print.ts'
 import { type ForeignHistory, placeNames } from '../../check/formats/foreign-history.ts'
 import type { Ladder, Rung } from '../../check/consistency/levels.ts'
@@ -34,11 +35,7 @@ export function reportHistory({ file, name, initial, history, found, ladder }: R
   if (bad.length > EXPLAINED) print('', `… and ${bad.length - EXPLAINED} more keys that are not linearizable`)
   if (found.verdict === 'unknown' && found.ignored !== undefined)
     print('', `unknown: ${ignoredText(found.ignored, placeNames(history))}`)
-  else
-    print(
-      '',
-      `${SENTENCES[found.verdict]} (${found.steps.toLocaleString('en')} ${found.steps === 1 ? 'step' : 'steps'})`,
-    )
+  else print('', `${SENTENCES[found.verdict]} (${count(found.steps, 'step')})`)
   if (ladder !== null) tellLevels(history, ladder)
 }
 
@@ -55,11 +52,7 @@ const SENTENCES = {
 
 /** If there are too many keys to show, list those that are not linearizable first. */
 function tellKeys({ operations }: ForeignHistory, partitions: readonly Partition[]): void {
-  const counts = new Map<string, number>()
-  for (const { input } of operations) {
-    const key = canonical((input as { key?: unknown }).key ?? null)
-    counts.set(key, (counts.get(key) ?? 0) + 1)
-  }
+  const byKey = Map.groupBy(operations, ({ input }) => canonical((input as { key?: unknown }).key ?? null))
   const isLong = partitions.length > ROWS
   const sorted = isLong ? partitions.toSorted((a, b) => URGENCY[a.verdict] - URGENCY[b.verdict]) : partitions
   const rows = sorted
@@ -67,7 +60,7 @@ function tellKeys({ operations }: ForeignHistory, partitions: readonly Partition
     .map((part) => [
       part.key === null ? 'all' : valueText(part.key),
       WORDS[part.verdict],
-      String(counts.get(canonical(part.key))),
+      String(byKey.get(canonical(part.key))?.length),
       part.verdict === 'ok' ? 'all' : part.verdict === 'illegal' ? `at most ${part.longest.length}` : '',
     ])
   printTable(['key', 'verdict', 'operations', 'explained'], rows)

@@ -62,14 +62,8 @@ export async function huntCommand(rest: readonly string[], options: Options): Pr
       return !signal.aborted
     })
     const { runs, events, undecided, found } = notes
-    const data = {
-      huntTarget,
-      runs,
-      events,
-      undecided,
-      found,
-      shrunk: isFinished ? await shrinkAll(pool, order, found) : [],
-    }
+    const shrunk = isFinished ? await shrinkAll(pool, order, found) : []
+    const data = { huntTarget, runs, events, undecided, found, shrunk }
     const job = digestOf({ ...notes.hunt, shard: null })
     if (options.report !== undefined)
       await writeShardReport(options.report, { command: 'hunt', job, shard, isFinished, data })
@@ -103,14 +97,15 @@ async function readHuntTarget(rest: readonly string[], options: Options): Promis
   if (lab === undefined || more.length > 0) throw new BadInput(`hunt: expected one LAB (${known})`)
   if (load === undefined)
     throw new BadInput(`hunt: expected one of ${known}, found “${lab}”${didYouMean(lab, Object.keys(labs))}`)
-  const faults = options.faults && inCaseOf(options.faults, Object.keys(PROFILES))
-  if (faults !== undefined && !Object.hasOwn(PROFILES, faults))
-    throw new BadInput(`--faults: expected one of ${Object.keys(PROFILES).join(', ')}, found “${faults}”`)
+  const faults = readName(options.faults, '--faults', Object.keys(PROFILES))
   const mistakes = (await load()).mistakes.map(({ name }) => name)
-  const mistake = options.mistake && inCaseOf(options.mistake, mistakes)
-  if (mistake !== undefined && !mistakes.includes(mistake))
-    throw new BadInput(`--mistake: expected one of ${mistakes.join(', ')}, found “${mistake}”`)
-  return { lab, faults: faults ?? null, mistake: mistake ?? null }
+  return { lab, faults, mistake: readName(options.mistake, '--mistake', mistakes) }
+}
+
+function readName(text: string | undefined, option: string, names: readonly string[]): string | null {
+  const name = text === undefined ? null : inCaseOf(text, names)
+  if (name === null || names.includes(name)) return name
+  throw new BadInput(`${option}: expected one of ${names.join(', ')}, found “${name}”`)
 }
 
 /** This shard's seeds in batches. Each shard takes every Nth seed, which balances the load. */

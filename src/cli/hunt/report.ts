@@ -32,26 +32,19 @@ export async function tellHunt(parts: readonly HuntPart[], { json, junit, out }:
   if (out !== undefined)
     for (const { name, scenario } of kept)
       await writeOutput(join(out, `${name}.json`), '--out', `${JSON.stringify(scenario, null, 2)}\n`)
-  if (junit !== undefined)
-    await writeOutput(junit, '--junit', huntJunitXml(`${huntTarget.lab}${under(huntTarget)}`, kept))
+  const title = titleOf(huntTarget)
+  if (junit !== undefined) await writeOutput(junit, '--junit', huntJunitXml(title, kept))
   const unsettled = found.filter(({ monitor }) => monitor === SETTLES).length
   if (json === true) printJson({ ...huntTarget, ...totals, broken: found.length, unsettled, found, kept })
-  else if (kept.length === 0) tellNothing(huntTarget, { ...totals, found })
-  else tell(huntTarget, { ...totals, found }, kept, out)
+  else tell(title, { ...totals, found }, kept, out)
   return kept.length === 0 ? 0 : 1
 }
 
-function tellNothing(huntTarget: HuntTargetNames, notes: Totals): void {
-  printText(
-    `${huntTarget.lab}${under(huntTarget)}: nothing broke in ${notes.runs} runs, ${notes.events} events${openText(notes)}`,
-  )
-}
-
 /** Prints each violated property with its number of seeds, an example, the shrunk scenario and how to run it. */
-function tell(huntTarget: HuntTargetNames, notes: Totals, kept: readonly Kept[], out: string | undefined): void {
-  printText(
-    `${huntTarget.lab}${under(huntTarget)}: ${notes.found.length} of ${notes.runs} runs broke something${openText(notes)}`,
-  )
+function tell(title: string, notes: Totals, kept: readonly Kept[], out: string | undefined): void {
+  if (kept.length === 0)
+    return printText(`${title}: nothing broke in ${notes.runs} runs, ${notes.events} events${openText(notes)}`)
+  printText(`${title}: ${notes.found.length} of ${notes.runs} runs broke something${openText(notes)}`)
   for (const each of kept) {
     const seeds = notes.found.filter(({ monitor }) => monitor === each.monitor)
     const { commands, servers } = each
@@ -66,8 +59,8 @@ function tell(huntTarget: HuntTargetNames, notes: Totals, kept: readonly Kept[],
   if (out === undefined) printText('\n--out FOLDER writes each as a scenario, to run or to drop on the page')
 }
 
-const under = ({ mistake, faults }: HuntTargetNames): string =>
-  `${mistake === null ? '' : ` with ${mistake}`}${faults === null ? '' : ` under ${faults}`}`
+const titleOf = ({ lab, mistake, faults }: HuntTargetNames): string =>
+  `${lab}${mistake === null ? '' : ` with ${mistake}`}${faults === null ? '' : ` under ${faults}`}`
 
 const openText = ({ undecided }: Totals): string =>
   undecided === 0 ? '' : `; in ${undecided} some property was too much to decide`

@@ -1,5 +1,7 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
+import { isMapping } from '../../features/start/rows.ts'
 import type { ProcessId } from '../../kernel/types.ts'
+import { decoded } from '../page-server.ts'
 import { expectMethod, HttpError, readJson, respond } from './http.ts'
 import type { LiveRun } from './live-run.ts'
 import { type Outcome, RequestQueue } from './request-queue.ts'
@@ -44,6 +46,7 @@ async function handle(endpoint: Asked, request: IncomingMessage): Promise<string
   }
   expectMethod(request, 'GET', 'DELETE')
   const key = decoded(path[1] as string)
+  if (key === null) throw new HttpError(400, 'key: expected percent-encoded UTF-8; write %25 for a percent sign')
   if (request.method === 'DELETE') return void (await ask(endpoint, { type: 'delete', key }))
   return `${JSON.stringify({ [key]: (await ask(endpoint, { type: 'get', key })) ?? '' })}\n`
 }
@@ -58,21 +61,13 @@ async function putAll(endpoint: Asked, pairs: readonly [string, string][]): Prom
 }
 
 function pairsOf(body: unknown): [string, string][] {
-  const pairs = typeof body === 'object' && body !== null && !Array.isArray(body) ? Object.entries(body) : []
+  const pairs = isMapping(body) ? Object.entries(body) : []
   if (pairs.length === 0) throw new HttpError(400, `body: expected keys with their values, such as ${EXAMPLE}`)
   for (const [key, value] of pairs) {
     if (key === '') throw new HttpError(400, 'body: expected a key with at least one character')
     if (typeof value !== 'string') throw new HttpError(400, `${JSON.stringify(key)}: expected a text in double quotes`)
   }
   return pairs as [string, string][]
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    throw new HttpError(400, 'key: expected percent-encoded UTF-8; write %25 for a percent sign')
-  }
 }
 
 /** Sends one request to this server alone. Resolves to the value that it read, if any. */

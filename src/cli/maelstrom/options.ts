@@ -75,16 +75,10 @@ export const readCount = (options: Options, name: string, usual: number, most: n
 const oneOf = <T extends string>(name: string, text: string, among: readonly T[]): T =>
   among.find((one) => one === text.toLowerCase()) ?? refuse(name, `one of ${among.join(', ')}`, text)
 
-const wordsOf = (text: Options[string]): string[] =>
-  text === undefined
-    ? []
-    : [
-        ...new Set(
-          String(text)
-            .trim()
-            .split(/\s*,\s*/),
-        ),
-      ]
+function wordsOf(text: Options[string]): string[] {
+  const list = text?.toString().trim()
+  return [...new Set(list?.split(/\s*,\s*/))]
+}
 
 export function readTest(args: readonly string[], options: Options): Test {
   const workload = oneOf('workload', String(options['workload'] ?? 'lin-kv'), WORKLOADS)

@@ -25,19 +25,13 @@ export const isSandboxNearlyFull = (): boolean => (sandboxed?.fullness() ?? 0) >
 
 /** All labs. Loading one that runs users’ programs also loads the sandbox. */
 export function labsWithPrograms(): LabLoaders {
-  const loaders = Object.entries(labsOnDisk()).map(
-    ([name, load]) =>
-      [
-        name,
-        Object.assign(
-          async () => {
-            const lab = await load()
-            return lab.withPrograms === undefined ? lab : lab.withPrograms(await programBox())
-          },
-          { scenario: load.scenario },
-        ),
-      ] as const,
-  )
+  const loaders = Object.entries(labsOnDisk()).map(([name, load]) => {
+    const loadWithPrograms = async () => {
+      const lab = await load()
+      return lab.withPrograms === undefined ? lab : lab.withPrograms(await programBox())
+    }
+    return [name, Object.assign(loadWithPrograms, { scenario: load.scenario })] as const
+  })
   return Object.fromEntries(loaders)
 }
 

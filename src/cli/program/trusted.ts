@@ -12,21 +12,17 @@ export function trustedBox(): ProgramBox {
   const context = createContext({})
   const codec: unknown = runInContext(withLocals(LOCK), context)
   const makers = new Map<string, ProgramMaker | null>()
+  const makerOf = (source: string): ProgramMaker | null => {
+    const compiled = compile(source)
+    if (!compiled.ok) return null
+    const program = runInContext(withLocals(compiled.text), context) as CompiledProgram
+    return (...given) => program(codec, ...given)
+  }
   return (source) => {
-    let maker = makers.get(source)
-    if (maker === undefined) {
-      const compiled = compile(source)
-      maker = compiled.ok ? makerOf(runInContext(withLocals(compiled.text), context) as CompiledProgram, codec) : null
-      makers.set(source, maker)
-    }
-    return maker
+    if (!makers.has(source)) makers.set(source, makerOf(source))
+    return makers.get(source) ?? null
   }
 }
 
 /** Reading a global of a context is slow, so each is read once. */
 const withLocals = (expression: string): string => `(({ ${GLOBALS.join(', ')} }) => ${expression})(globalThis)`
-
-const makerOf =
-  (program: CompiledProgram, codec: unknown): ProgramMaker =>
-  (...given) =>
-    program(codec, ...given)

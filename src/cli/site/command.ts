@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { cp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
@@ -14,6 +13,7 @@ import { BadInput } from '../bad-input.ts'
 import { makeFolder, nameOf, writeOutput } from '../files.ts'
 import { courseAt, type CourseOnDisk } from '../grade/course-on-disk.ts'
 import { home } from '../home.ts'
+import { expectBuiltPage } from '../page-server.ts'
 import { complain, print } from '../print.ts'
 import { addSecrets } from './add-secrets.ts'
 
@@ -36,10 +36,8 @@ export async function siteCommand(given: readonly string[], { out }: { out?: str
   const own = [...texts.keys()].map((one) => resolve(one)).find((one) => one.startsWith(resolve(out) + sep))
   if (own !== undefined)
     throw new BadInput(`--out: expected a folder without your own files, found “${own}”, which would be published`)
-  if (!existsSync(join(home.page, 'index.html')))
-    throw new BadInput(`${home.page}: expected the built page, found none; npm run build makes it`)
-  await expectSiteFolder(out)
-  const published = await assignmentsPublishedIn(out)
+  expectBuiltPage()
+  const published = await assignmentsIn(await earlierPage(out))
   expectProtection(path, course.file, published)
   const file = await handOut(path, course, published)
   await writeSite(out, file.title, writeCourseLink(file))
@@ -102,21 +100,24 @@ function encodeLike(bytes: Uint8Array, text: string): Uint8Array {
   return encoding === 'utf-16be' ? marked.swap16() : marked
 }
 
-/** The assignments of an earlier site in this folder. */
-async function assignmentsPublishedIn(out: string): Promise<AssignmentFile[]> {
-  const page = await readFile(join(out, 'index.html'), 'utf8').catch(() => '')
+/** The assignments that a site's page publishes. */
+async function assignmentsIn(page: string): Promise<AssignmentFile[]> {
   const [, link = ''] = new RegExp(`${TAG} content="([^"]*)"`).exec(page) ?? []
   const read = await readTitledLink('course', link, Infinity)
   return read.ok ? assignmentsOf(read.value as CourseFile) : []
 }
 
-/** The folder will be published, so it must not be one with the teacher's own files. Hidden ones, such as `.git`, may stay. */
-async function expectSiteFolder(out: string): Promise<void> {
+/**
+ * The page of an earlier site in this folder, or an empty text. The folder will be published, so it must not be one with
+ * the teacher's own files. Hidden ones, such as `.git`, may stay.
+ */
+async function earlierPage(out: string): Promise<string> {
   await makeFolder(out, '--out')
   const page = await readFile(join(out, 'index.html'), 'utf8').catch(() => '')
   const other = (await readdir(out)).find((name) => !name.startsWith('.'))
   if (other !== undefined && !page.includes(TAG))
     throw new BadInput(`--out: expected an empty folder or an earlier site, found “${other}” in “${out}”`)
+  return page
 }
 
 async function writeSite(out: string, title: string, link: string): Promise<void> {

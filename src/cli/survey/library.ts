@@ -1,4 +1,5 @@
 import { fail, type Result } from '../../base/result.ts'
+import { isMapping } from '../../features/start/rows.ts'
 import type { SurveyPlan } from '../../features/survey/plan.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
 import { optionsProblem } from '../options-problem.ts'
@@ -15,19 +16,11 @@ export interface SurveyOptions extends SurveyChoices {
   scenario?: object
 }
 
+const OPTIONS = ['vary', 'compare', 'set', 'seeds', 'metric', 'signal', 'scenario', 'allFailures']
+
 /** The library's `survey`. */
 export async function surveyTarget(target: unknown, options: SurveyOptions): Promise<SurveyReport> {
-  const problem =
-    optionsProblem('survey', options, [
-      'vary',
-      'compare',
-      'set',
-      'seeds',
-      'metric',
-      'signal',
-      'scenario',
-      'allFailures',
-    ]) ?? shapeProblem(options)
+  const problem = optionsProblem('survey', options, OPTIONS) ?? shapeProblem(options)
   if (problem !== null) throw new RangeError(problem)
   const plan = await planOf(target, options)
   if (!plan.ok) throw new RangeError(plan.error)
@@ -36,19 +29,11 @@ export async function surveyTarget(target: unknown, options: SurveyOptions): Pro
   return siteOutputs(plan.value, dots)?.report ?? reportOf(plan.value, dots)
 }
 
-const isRecord = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
-
-function shapeProblem({
-  vary = {},
-  set = {},
-  seeds,
-  metric = '',
-  compare,
-  allFailures = false,
-}: SurveyOptions): string | null {
-  if (!isRecord(vary) || !Object.values(vary).every(Array.isArray))
+function shapeProblem(options: SurveyOptions): string | null {
+  const { vary = {}, set = {}, seeds, metric = '', compare, allFailures = false } = options
+  if (!isMapping(vary) || !Object.values(vary).every(Array.isArray))
     return 'vary: expected a list for each setting, as in { servers: [3, 5] }'
-  if (!isRecord(set)) return 'set: expected a value for each setting, as in { servers: 3 }'
+  if (!isMapping(set)) return 'set: expected a value for each setting, as in { servers: 3 }'
   if (typeof metric !== 'string') return 'metric: expected its name, as in “messages”'
   if (typeof (compare ?? '') !== 'string') return 'compare: expected its name, as in “loss”'
   if (typeof allFailures !== 'boolean') return 'allFailures: expected true or false'

@@ -55,16 +55,8 @@ export async function planSites(
 ): Promise<Result<SurveyPlan>> {
   const stray = (['vary', 'compare', 'metric'] as const).find((option) => choices[option] !== undefined)
   if (stray) return fail(`${stray}: ${lab.id}/sites has its own rows and times; leave it out, or use set`)
-  const run =
-    given ??
-    (await sandboxRun(
-      labsOnDisk(),
-      lab,
-      must(
-        lab.topics?.find(({ id }) => id === 'sites'),
-        'the topic',
-      ),
-    ))
+  const topic = lab.topics?.find(({ id }) => id === 'sites')
+  const run = given ?? (await sandboxRun(labsOnDisk(), lab, must(topic, 'the topic')))
   if (run.lab !== lab.id) return fail(`lab: expected a scenario of ${lab.id}, found one of ${run.lab}`)
   if (!hasSites(run.setup)) return fail('setup.sites: expected two sites or more, as in sites: { Dublin: 2, Paris: 1 }')
   const start = underPreset(lab, run, choices.set, given !== undefined)
