@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { createReadStream, existsSync, statSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -80,10 +79,13 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 
 /** Listens on loopback. Errors name the `option` that chose the port. */
-export async function listen(server: Server, port: number, option = '--port'): Promise<void> {
-  await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: NodeJS.ErrnoException) => {
-    const why = { EADDRINUSE: 'is taken', EACCES: 'needs more rights' }[error.code ?? '']
-    throw why === undefined ? error : new BadInput(`${option}: ${port} ${why}, choose another`)
+export function listen(server: Server, port: number, option = '--port'): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      const why = { EADDRINUSE: 'is taken', EACCES: 'needs more rights' }[error.code ?? '']
+      reject(why === undefined ? error : new BadInput(`${option}: ${port} ${why}, choose another`))
+    })
+    server.listen(port, '127.0.0.1', resolve)
   })
 }
 

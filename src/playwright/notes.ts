@@ -17,7 +17,7 @@ export function recordLoss(page: Page, loss: Loss | undefined): void {
   if (loss === undefined) return
   const held = losses.get(page)
   if (held !== undefined) held.push(loss)
-  else if (loss.note !== undefined) tell(loss.note)
+  else if (loss.note !== undefined) tell('note', loss.note)
 }
 
 /** At the end of a test, reports the largest number of lost writes, unless the test has asserted that loss. */
@@ -25,13 +25,14 @@ export function releaseNotes(page: Page): void {
   const all = losses.get(page) ?? []
   losses.delete(page)
   const [greatest] = all.toSorted((a, b) => b.count - a.count || Number('note' in a) - Number('note' in b))
-  if (greatest?.note !== undefined) tell(greatest.note)
+  if (greatest?.note !== undefined) tell('note', greatest.note)
 }
 
-function tell(description: string): void {
-  complain(`note: ${description}`)
+/** Prints a remark, and adds it to the test's report. */
+export function tell(type: 'note' | 'warning', description: string): void {
+  complain(`${type}: ${description}`)
   try {
-    test.info().annotations.push({ type: 'note', description })
+    test.info().annotations.push({ type, description })
   } catch {
     // Outside a test there is no report.
   }

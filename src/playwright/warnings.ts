@@ -1,7 +1,6 @@
-import { type Page, test } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import type { Findings, ScenarioState } from '../app/core/test-api.ts'
-import { complain } from '../cli/print.ts'
-import { recordLoss } from './notes.ts'
+import { recordLoss, tell } from './notes.ts'
 
 /** The pages of tests with `labStrict`. It applies to each lab in them, such as one from `Lab.inFrame`. */
 export const strictPages = new WeakSet<Page>()
@@ -54,11 +53,4 @@ export function expectationsProblem(page: Page): string | null {
   return [...due, 'If that is meant, say so with: await expect(lab).not.toMeetExpectations()'].join('\n')
 }
 
-export function warn(description: string): void {
-  complain(`warning: ${description}`)
-  try {
-    test.info().annotations.push({ type: 'warning', description })
-  } catch {
-    // Outside a test there is no report.
-  }
-}
+export const warn = (description: string): void => tell('warning', description)

@@ -167,7 +167,10 @@ async function exerciseTask(name: string, tasks: readonly Task[] | null, catalog
 }
 
 /** A failing run is for the page. It holds the whole program. */
-const withoutRun = ({ run: _, ...check }: Check): Check => check
+function withoutRun(check: Check): Check {
+  const { run: _, ...rest } = check
+  return rest
+}
 
 async function markAll(plan: MarkPlan, places: readonly number[], jobs: number, catalogue: Catalogue) {
   const rows = new Map<number, Row>()

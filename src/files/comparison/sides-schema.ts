@@ -9,7 +9,7 @@ import { challengeFields } from '../scenario/schema/challenge.ts'
 import { button, commands, heading, next, reason, speed } from '../scenario/schema/script.ts'
 import { setup } from '../scenario/schema/setup.ts'
 import { recap, stage } from '../scenario/schema/steps.ts'
-import { duration, seed, sentence, text } from '../scenario/schema/values.ts'
+import { count, described, duration, seed, sentence, text } from '../scenario/schema/values.ts'
 import type { Step } from '../scenario/steps.ts'
 import { SIDES_CONTROLS } from './sides-controls.ts'
 import { fields } from '../shape/shape.ts'
@@ -19,7 +19,7 @@ import { languageFields } from '../scenario/language/schema.ts'
 
 const at = v.pipe(duration, v.description('When it happens on both sides, since the start.'))
 const sideName = v.pipe(text, v.nonEmpty('expected the name of a side'))
-const inOne = v.optional(v.pipe(sideName, v.description('The side that it is about, by its name; left out, both.')))
+const inOne = described(sideName, 'The side that it is about, by its name; left out, both.')
 
 const side = fields({
   name: v.pipe(sideName, v.maxLength(40, 'expected at most 40 characters')),
@@ -29,10 +29,10 @@ const side = fields({
 
 const part = fields({
   at,
-  in: v.optional(v.pipe(sideName, v.description('The only side that runs its commands. Its words show on both.'))),
+  in: described(sideName, 'The only side that runs its commands. Its words show on both.'),
   title: v.optional(text),
   say: v.optional(text),
-  pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses here, unless the user has acted.'))),
+  pause: described(v.boolean(), 'The page pauses here, unless the user has acted.'),
   next: v.optional(next),
   button: v.optional(button),
   why: v.optional(reason),
@@ -61,20 +61,19 @@ const step = fields({
   title: v.pipe(text, v.nonEmpty('expected a title')),
   words: v.pipe(text, v.description('Markdown.')),
   questions: v.optional(list(question, 4, 'questions')),
-  offer: v.optional(v.pipe(text, v.description('What is done when the reader goes on, as a button says it.'))),
+  offer: described(text, 'What is done when the reader goes on, as a button says it.'),
   do: v.optional(commands),
   then: v.optional(list(part, 100, 'parts')),
 })
 
 const sides = pair(side, 'sides', 'expected a list of two sides')
-const servers = v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1'))
 
 const freshRun = fields({
   question: v.optional(heading),
   seed: v.optional(seed),
-  servers: v.optional(servers),
+  servers: v.optional(count),
   sides: v.optional(sides),
-  script: v.optional(v.pipe(list(part, 100, 'parts'), v.description('What happens before the run’s first beat.'))),
+  script: described(list(part, 100, 'parts'), 'What happens before the run’s first beat.'),
   expect: v.optional(list(expectation, MOST_EXPECTATIONS, 'expectations')),
   until: v.optional(duration),
 })
@@ -91,17 +90,15 @@ const otherWords = fields({
 const beat = fields({
   tell: v.optional(sentence),
   do: v.optional(sentence),
-  story: v.optional(v.pipe(text, v.description('A built-in story with two sides, such as cap/intro.'))),
-  run: v.optional(
-    v.pipe(freshRun, v.description('Starts a fresh run. What it leaves out is as at the top of the file.')),
-  ),
+  story: described(text, 'A built-in story with two sides, such as cap/intro.'),
+  run: described(freshRun, 'Starts a fresh run. What it leaves out is as at the top of the file.'),
   stage: v.optional(stage),
   check: v.optional(list(condition, 20, 'conditions')),
   cases: v.optional(list(otherWords, 12, 'cases')),
   control: v.optional(v.picklist(SIDES_CONTROLS, `expected one of ${SIDES_CONTROLS.join(', ')}`)),
   showMe: v.optional(commands),
   also: v.optional(list(commands, 20, 'ways')),
-  done: v.optional(v.pipe(condition, v.description('The task is done if this holds at the next beat.'))),
+  done: described(condition, 'The task is done if this holds at the next beat.'),
   wrong: v.optional(
     list(
       fields({ try: commands, when: text, in: inOne, tell: sentence, say: v.optional(text), why: v.optional(reason) }),
@@ -113,9 +110,9 @@ const beat = fields({
   suggest: v.optional(v.picklist(SIDES_CONTROLS, `expected one of ${SIDES_CONTROLS.join(', ')}`)),
   ask: v.optional(sentence),
   reveal: v.optional(sentence),
-  say: v.optional(v.pipe(text, v.description('A sentence or two more. Markdown.'))),
+  say: described(text, 'A sentence or two more. Markdown.'),
   why: v.optional(reason),
-  notes: v.optional(v.pipe(text, v.description('For whoever presents it. Markdown.'))),
+  notes: described(text, 'For whoever presents it. Markdown.'),
   at: v.optional(at),
   choices: v.optional(list(v.union([text, fields({ text, when: text, in: inOne })]), 12, 'choices')),
   answer: v.optional(text),
@@ -153,7 +150,7 @@ export const sidesSchema = fields({
   seed,
   speed: v.optional(speed),
   fixedSeed: v.optional(v.boolean()),
-  servers: v.optional(servers),
+  servers: v.optional(count),
   sides,
   script: v.optional(list(part, MOST_PARTS, 'parts')),
   steps: v.optional(list(step, 100, 'steps')),

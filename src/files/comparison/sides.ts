@@ -1,5 +1,6 @@
 import type { Micros } from '../../base/units.ts'
 import type { Challenge } from '../scenario/challenge.ts'
+import { firstProblem } from '../shape/first-problem.ts'
 import type { Pair } from './comparison.ts'
 import type { ProcessSetup } from '../../kernel/types.ts'
 import type { LabLoaders } from '../../features/definition/definition.ts'
@@ -16,6 +17,7 @@ import {
   reasonOf,
   refuse,
   type Refused,
+  without,
 } from '../scenario/scenario-read.ts'
 import { checkWith } from '../shape/shape.ts'
 import {
@@ -211,8 +213,7 @@ async function readSide(
   })
   if (read.ok) {
     // Return the original lab, without the extra clients: links compare a run's clients with the lab's defaults.
-    const side = { name, lab: (await labs[id]?.()) ?? read.value.lab, scenario: read.value.scenario }
-    return done(side)
+    return done({ name, lab: (await labs[id]?.()) ?? read.value.lab, scenario: read.value.scenario })
   }
   const why = reasonOf(read)
   const [field, place, ...rest] = read.path
@@ -223,16 +224,14 @@ async function readSide(
   return refuse(read.path, inLab)
 }
 
-function questionsProblem(steps: readonly SidedStep[], sides: Pair<Side>): Refused | null {
-  const problems = steps.flatMap(({ questions }, i) =>
-    questions.flatMap(({ choices }, k) =>
-      choices.map(({ when, side = null }) =>
+const questionsProblem = (steps: readonly SidedStep[], sides: Pair<Side>): Refused | null =>
+  firstProblem(steps, ({ questions }, i) =>
+    firstProblem(questions, ({ choices }, k) =>
+      firstProblem(choices, ({ when, side = null }) =>
         conditionProblem({ when: when ?? '', side }, sides, ['steps', i, 'questions', k]),
       ),
     ),
   )
-  return problems.find((problem) => problem !== null) ?? null
-}
 
 /** Gives every lab with clients the same layout, such as c4 beside n4. */
 const withClients = (labs: LabLoaders): LabLoaders =>
@@ -260,11 +259,8 @@ function completed(all: readonly ProcessSetup[]): readonly ProcessSetup[] {
 /** Default server count. */
 const SERVERS = 5
 
-function withoutSide(said: SidedExpectation): unknown {
-  if (typeof said === 'string') return said
-  const { in: _, ...rest } = said
-  return defined(rest)
-}
+const withoutSide = (said: SidedExpectation): unknown =>
+  typeof said === 'string' ? said : defined(without(said, 'in'))
 
 function togetherOf(said: SidedExpectation): Together[] {
   const { expect, text = expect } = typeof said === 'string' ? { expect: said } : said

@@ -102,16 +102,8 @@ const BARE = 'server({\n  on: {},\n})\n'
 export function exerciseIn(value: unknown): ExerciseRead {
   const shape = checkWith(exerciseSchema, value, 'an exercise')
   if (!shape.ok) return { ok: false, ...shape.problem }
-  const {
-    exercise,
-    title = exercise,
-    starter = BARE,
-    servers = exerciseDefaults(exercise).servers,
-    checks = null,
-    tests,
-    hints = [],
-    ...rest
-  } = shape.value
+  const { exercise, title = exercise, task, starter = BARE, checks = null, tests, hints = [] } = shape.value
+  const defaults = exerciseDefaults(exercise)
   const read: ExerciseTest[] = []
   for (const [i, one] of tests.entries()) {
     const seeds = seedsOf(one.seeds ?? 1)
@@ -132,12 +124,9 @@ export function exerciseIn(value: unknown): ExerciseRead {
       plan: planOf(one),
     })
   }
-  const { task } = rest
-  const setup = { ...exerciseDefaults(exercise).setup, ...rest.setup }
-  return {
-    ok: true,
-    exercise: { exercise, title, task, starter, servers: [servers].flat(), setup, checks, tests: read, hints },
-  }
+  const servers = [shape.value.servers ?? defaults.servers].flat()
+  const setup = { ...defaults.setup, ...shape.value.setup }
+  return { ok: true, exercise: { exercise, title, task, starter, servers, setup, checks, tests: read, hints } }
 }
 
 function planOf({ faults, script = [], until }: v.InferOutput<typeof test>): ExerciseTest['plan'] {

@@ -2,11 +2,16 @@ import { parseCondition } from '../../features/conditions/condition.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { clausesOf } from '../../features/conditions/expectation.ts'
 import { serverCountProblem } from '../../features/definition/setup.ts'
+import { firstProblem } from '../shape/first-problem.ts'
 import { configProblem } from './commands/config-problem.ts'
 import type { SharedData } from './shape.ts'
 import type { SharedPlan } from './shared-run.ts'
 import { layoutProblem } from '../../features/sites/plan-problem.ts'
 import type { Sited } from '../../features/sites/sites.ts'
+
+type Commands = NonNullable<SharedData['commands']>
+type OtherRun = Partial<NonNullable<SharedData['beside']>>
+type Planned = Pick<SharedPlan, 'script' | 'expectations'>
 
 /** Lab-specific validation that the schema cannot do. */
 export function contentProblem(lab: AnyLab, besideLab: AnyLab, data: SharedData): string | null {
@@ -14,9 +19,7 @@ export function contentProblem(lab: AnyLab, besideLab: AnyLab, data: SharedData)
   return (
     setupProblem(lab, setup) ??
     commandsProblem(lab, commands) ??
-    (scenario !== undefined && 'script' in scenario
-      ? planProblem(lab, scenario as Pick<SharedPlan, 'script' | 'expectations'>)
-      : null) ??
+    (scenario !== undefined && 'script' in scenario ? planProblem(lab, scenario as Planned) : null) ??
     firstProblem(stillsOf(data), ({ other }, i) =>
       other ? otherProblem(lab, other, [], `scenario.stills[${i}].other`) : null,
     ) ??
@@ -28,44 +31,26 @@ export function contentProblem(lab: AnyLab, besideLab: AnyLab, data: SharedData)
 
 export const stillsOf = ({ scenario }: SharedData) => (scenario && 'script' in scenario && scenario.stills) || []
 
-function otherProblem(
-  lab: AnyLab,
-  {
-    setup,
-    shares = 0,
-    commands = [],
-    fired = [],
-    expectations = [],
-    script = [],
-  }: Partial<NonNullable<SharedData['beside']>>,
-  shown: NonNullable<SharedData['commands']>,
-  place: string,
-): string | null {
+/** A run that may share its first commands with those that are `shown`: a branch, a compared run or that of a still. */
+function otherProblem(lab: AnyLab, other: OtherRun, shown: Commands, place: string): string | null {
+  const { setup, shares = 0, commands = [], fired = [], expectations = [], script = [] } = other
   if (shares > shown.length) return `${place}.shares: expected at most ${shown.length}, found ${shares}`
   const problem =
     (setup === undefined ? null : setupProblem(lab, setup)) ??
     commandsProblem(lab, [...shown.slice(0, shares), ...commands], shares) ??
-    planProblem(lab, { script, expectations } as Pick<SharedPlan, 'script' | 'expectations'>) ??
+    planProblem(lab, { script, expectations } as Planned) ??
     firedProblem(fired)
   return problem === null ? null : `${place}.${problem}`
 }
 
-function branchesProblem(
-  lab: AnyLab,
-  branches: NonNullable<SharedData['branches']>,
-  shown: NonNullable<SharedData['commands']>,
-): string | null {
+function branchesProblem(lab: AnyLab, branches: NonNullable<SharedData['branches']>, shown: Commands): string | null {
   const ids = new Set(branches.map(({ id }) => id))
   if (ids.size < branches.length) return 'branches: two of them have the same id'
-  return firstProblem(branches, ({ shares = 0, commands = [], fired = [] }, i) => {
-    if (shares > shown.length) return `branches[${i}].shares: expected at most ${shown.length}, found ${shares}`
-    const problem = commandsProblem(lab, [...shown.slice(0, shares), ...commands], shares) ?? firedProblem(fired)
-    return problem === null ? null : `branches[${i}].${problem}`
-  })
+  return firstProblem(branches, (branch, i) => otherProblem(lab, branch, shown, `branches[${i}]`))
 }
 
 /** Skips the first `known` commands, which were already checked. Indices in errors exclude them. */
-function commandsProblem(lab: AnyLab, commands: NonNullable<SharedData['commands']>, known = 0): string | null {
+function commandsProblem(lab: AnyLab, commands: Commands, known = 0): string | null {
   return firstProblem(commands, ({ at, command }, i) => {
     if (i < known) return null
     const place = `commands[${i - known}]`
@@ -100,27 +85,13 @@ function processesProblem(lab: AnyLab, { processes, servers, config }: SharedDat
   return null
 }
 
-function planProblem(
-  lab: AnyLab,
-  { script, expectations }: Pick<SharedPlan, 'script' | 'expectations'>,
-): string | null {
+function planProblem(lab: AnyLab, { script, expectations }: Planned): string | null {
   const said = [
-    ...script.flatMap(({ when, unless }) => [
-      ...(when === null ? [] : [when]),
-      ...(unless === undefined ? [] : [unless]),
-    ]),
+    ...script.flatMap(({ when, unless }) => [when ?? [], unless ?? []].flat()),
     ...expectations.flatMap(({ claim }) => clausesOf(claim).map(({ condition }) => condition)),
   ]
   return firstProblem(said, (condition) => {
     const read = parseCondition(lab, condition)
     return read.ok ? null : `scenario: ${read.error}`
   })
-}
-
-function firstProblem<T>(items: readonly T[], problem: (item: T, i: number) => string | null): string | null {
-  for (const [i, item] of items.entries()) {
-    const found = problem(item, i)
-    if (found !== null) return found
-  }
-  return null
 }

@@ -59,15 +59,15 @@ export async function readShared(
   find: FindScenario,
   what: string,
 ): Promise<SharedRead> {
-  if (!isShallow(data, DEEPEST)) return refuse(`${what} holds no run of this laboratory: it is too deep`, null)
+  if (!isShallow(data, DEEPEST)) return refuse(`${what} holds no run of this laboratory: it is too deep`)
   const head = v.safeParse(headShape, data)
-  if (!head.success) return refuse(`${what} holds no run of this laboratory: ${issueText(head.issues[0])}`, null)
+  if (!head.success) return refuse(`${what} holds no run of this laboratory: ${issueText(head.issues[0])}`)
   const { format, engine, lab: id, labVersion } = head.output
-  if (!FORMATS.some((known) => known === format)) return refuse(`${what} is in ${formatText(format)}`, null)
+  if (!FORMATS.some((known) => known === format)) return refuse(`${what} is in ${formatText(format)}`)
   const load = Object.hasOwn(labs, id) ? labs[id] : undefined
   if (load === undefined) {
     const known = Object.keys(labs).join(', ')
-    return refuse(`${what} is about the lab “${id}”, which is not here: the labs of this page are ${known}`, null)
+    return refuse(`${what} is about the lab “${id}”, which is not here: the labs of this page are ${known}`)
   }
   const lab = labAt(await load(), labVersion)
   const shape = v.safeParse(sharedShape, data)
@@ -165,55 +165,34 @@ async function assemble(
   return { lab, besideLab, shared, sameVersion: known.length === 0, doubts }
 }
 
-/** Without a plan (`isPlanned` is false), no script part counts as fired. */
+type BesideData = NonNullable<SharedData['beside']>
+type Done = Pick<BesideData, 'shares' | 'commands' | 'fired'>
+
+/** What was done in a branch or a compared run. Without a plan (`isPlanned` is false), no script part counts as fired. */
+function doneIn({ shares = 0, commands = [], fired = [] }: Done, data: SharedData, isPlanned: boolean) {
+  return {
+    commands: [...commandsOf(data).slice(0, shares), ...(commands as SharedRun['run']['commands'])],
+    fired: isPlanned ? (fired as readonly Fired[]) : [],
+  }
+}
+
 function futuresOf(data: SharedData, isPlanned: boolean): SharedFutures {
-  const { future = ONE_FUTURE.name, branches = [] } = data
-  const shown = commandsOf(data)
-  const branchOf = ({
-    id,
-    name,
-    shares = 0,
-    commands = [],
-    fired = [],
-    reached,
-  }: (typeof branches)[number]): Branch => ({
-    id,
-    name,
-    commands: [...shown.slice(0, shares), ...(commands as typeof shown)],
-    fired: isPlanned ? (fired as Branch['fired']) : [],
-    reached,
+  const branches = (data.branches ?? []).map((branch): Branch => {
+    return { id: branch.id, name: branch.name, ...doneIn(branch, data, isPlanned), reached: branch.reached }
   })
-  return { name: future, branches: branches.map(branchOf) }
+  return { name: data.future ?? ONE_FUTURE.name, branches }
 }
 
 /** The run that it is compared with. */
-function besideOf(
-  lab: AnyLab,
-  data: SharedData,
-  { names, setup, shares = 0, commands = [], fired = [], until, moment, ...rest }: BesideData,
-  isPlanned: boolean,
-): SharedBeside {
-  const all = [...commandsOf(data).slice(0, shares), ...(commands as SharedRun['run']['commands'])]
-  const {
-    labVersion = data.labVersion,
-    expectations,
-    script,
-  } = rest as Pick<BesideData, 'labVersion' | 'expectations' | 'script'>
-  const run = {
-    format: 1,
-    engine: data.engine,
-    lab: lab.id,
-    labVersion,
-    setup: setupOf(lab, setup ?? data.setup),
-    commands: all,
-  } as const
-  const { branch = null, fingerprint = null } = rest as { branch?: number; fingerprint?: string }
-  const done = isPlanned ? (fired as readonly Fired[]) : []
+function besideOf(lab: AnyLab, data: SharedData, beside: BesideData, isPlanned: boolean): SharedBeside {
+  const { names, branch = null, expectations, script, until, moment, fingerprint = null } = beside
+  const { labVersion = data.labVersion, setup = data.setup } = beside
+  const { commands, fired } = doneIn(beside, data, isPlanned)
   return {
     names,
     branch,
-    run,
-    fired: done,
+    run: { format: 1, engine: data.engine, lab: lab.id, labVersion, setup: setupOf(lab, setup), commands },
+    fired,
     ...(expectations !== undefined && { expectations: expectations as SharedPlan['expectations'] }),
     ...(script !== undefined && { script: script as SharedPlan['script'] }),
     until,
@@ -221,8 +200,6 @@ function besideOf(
     fingerprint,
   }
 }
-
-type BesideData = NonNullable<SharedData['beside']>
 
 /** The error text for an unsupported format. */
 export const formatText = (format: number | string): string =>
@@ -287,4 +264,4 @@ function setupOf(lab: AnyLab, setup: SharedData['setup']): Setup<LabTypes> {
 
 const commandsOf = ({ commands = [] }: SharedData) => commands as SharedRun['run']['commands']
 
-const refuse = (error: string, lab: AnyLab | null): SharedRead => ({ ok: false, error, lab })
+const refuse = (error: string): SharedRead => ({ ok: false, error, lab: null })

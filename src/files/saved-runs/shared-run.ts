@@ -139,25 +139,13 @@ export function formatOf({ run, futures: { name, branches }, beside }: SharedRun
 }
 
 function besideData(lab: AnyLab, beside: SharedBeside, shown: Run<LabTypes>, whole: boolean): SharedData['beside'] {
-  const {
-    names: [its, other],
-    branch,
-    run,
-    fired,
-    until,
-    moment,
-    fingerprint,
-  } = beside
-  const shares = sharedCommands(run.commands, shown.commands)
-  const rest = run.commands.slice(shares)
+  const { names, branch, run, fired, until, moment, fingerprint } = beside
   return {
-    names: [its, other],
+    names: [names[0], names[1]],
     ...(branch !== null && { branch }),
     ...(beside.script !== undefined && { script: beside.script as never }),
     ...(!same(run.setup, shown.setup) && { setup: setupData(lab, run.setup, whole) }),
-    ...(shares > 0 && { shares }),
-    ...(rest.length > 0 && { commands: rest as never }),
-    ...(fired.length > 0 && { fired: fired as never }),
+    ...commandsData(run.commands, fired, shown.commands),
     until,
     moment,
     ...(fingerprint !== null && { fingerprint }),
@@ -176,8 +164,7 @@ function otherLabData(
     lab: run.lab,
     labVersion: run.labVersion,
     setup: lab === null ? full : setupData(labAt(lab, run.labVersion), run.setup, false),
-    ...(run.commands.length > 0 && { commands: run.commands as never }),
-    ...(fired.length > 0 && { fired: fired as never }),
+    ...commandsData(run.commands, fired, []),
     ...(expectations !== undefined && { expectations: expectations as never }),
     ...(script !== undefined && { script: script as never }),
     until,
@@ -186,19 +173,18 @@ function otherLabData(
   }
 }
 
-type BranchData = NonNullable<SharedData['branches']>[number]
+function branchData({ id, name, commands, fired, reached }: Branch, shown: Branch['commands']) {
+  return { id, name, ...commandsData(commands, fired, shown), reached }
+}
 
-/** Stores the commands shared with the current branch as a count. */
-function branchData({ id, name, commands, fired, reached }: Branch, shown: Branch['commands']): BranchData {
+/** What was done in another run. The commands that it shares with the run on screen are stored as a count. */
+function commandsData(commands: Branch['commands'], fired: readonly Fired[], shown: Branch['commands']) {
   const shares = sharedCommands(commands, shown)
   const rest = commands.slice(shares)
   return {
-    id,
-    name,
     ...(shares > 0 && { shares }),
     ...(rest.length > 0 && { commands: rest as never }),
     ...(fired.length > 0 && { fired: fired as never }),
-    reached,
   }
 }
 

@@ -7,7 +7,7 @@ import type { AnyLab } from '../../features/definition/definition.ts'
 import { gestureOf } from '../../features/script/gesture.ts'
 import type { Script, ScriptCommand } from '../../features/script/script.ts'
 import { readScriptCommands } from '../../features/script/script-command.ts'
-import { done, micros, type Read, refuse } from './scenario-read.ts'
+import { defined, done, micros, type Read, refuse } from './scenario-read.ts'
 import type { ScenarioFile } from './scenario-schema.ts'
 
 /** Words for the result of an action that a scenario suggests. The page pauses there. */
@@ -41,19 +41,8 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
   for (const [i, answer] of file.answers.entries()) {
     const world = new Simulation<LabTypes>(lab, { ...run, commands: [] })
     for (const process of known.processes.slice(world.processes.length)) world.apply({ type: 'join', process })
-    const {
-      after: said,
-      also = [],
-      meanwhile,
-      when,
-      delay = '0ms',
-      title,
-      say = '',
-      control,
-      button = control,
-      why,
-    } = answer
-    const after = [said].flat()
+    const { also = [], meanwhile, when, delay = '0ms', title, say = '', control, button = control, why } = answer
+    const after = [answer.after].flat()
     const gestures: string[] = []
     for (const one of after) {
       if ('control' in one) {
@@ -73,13 +62,12 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
       after,
       also: [also].flat(),
       gestures,
-      ...(meanwhile !== undefined && { meanwhile }),
+      ...defined({ meanwhile }),
       when,
       delay: micros(delay),
       title,
       say,
-      ...(button !== undefined && { button }),
-      ...(why !== undefined && { why }),
+      ...defined({ button, why }),
     })
   }
   return done(answers)

@@ -4,33 +4,33 @@ import { type Known, readCondition } from '../../features/conditions/condition-n
 import { clausesOf, readExpectation } from '../../features/conditions/expectation.ts'
 import { isAboutHistory } from '../../features/conditions/history-predicates.ts'
 import { NO_LOSS } from '../../features/conditions/loss-predicates.ts'
+import { firstProblem } from '../shape/first-problem.ts'
+import type { Path } from '../shape/path.ts'
 import { done, type Read, refuse, type Refused } from './scenario-read.ts'
 import type { ScenarioFile } from './scenario-schema.ts'
 import type { Claim, Expectation } from '../../features/script/script.ts'
 import type { Said, Step } from './steps.ts'
 
-export function conditionsProblem(said: readonly Said[], known: Known): Refused | null {
-  for (const { part, path, fields } of said) {
-    for (const field of ['when', 'unless'] as const) {
-      const text = part[field]
-      const read = text === undefined ? null : readCondition(text, known)
-      if (read !== null && !read.ok) return refuse([...path, (field === 'when' && fields?.when) || field], read.error)
-    }
-  }
-  return null
+/** Refuses a condition that the run cannot judge. A missing one passes. */
+export function conditionProblem(condition: string | null | undefined, known: Known, path: Path): Refused | null {
+  const read = typeof condition === 'string' ? readCondition(condition, known) : null
+  return read?.ok === false ? refuse(path, read.error) : null
 }
 
-export function questionsProblem(steps: readonly Step[], known: Known): Refused | null {
-  for (const [i, { questions }] of steps.entries()) {
-    for (const [k, { choices }] of questions.entries()) {
-      for (const { when } of choices) {
-        const read = when === null ? null : readCondition(when, known)
-        if (read?.ok === false) return refuse(['steps', i, 'questions', k], read.error)
-      }
-    }
-  }
-  return null
-}
+export const conditionsProblem = (said: readonly Said[], known: Known): Refused | null =>
+  firstProblem(
+    said,
+    ({ part, path, fields }) =>
+      conditionProblem(part.when, known, [...path, fields?.when ?? 'when']) ??
+      conditionProblem(part.unless, known, [...path, 'unless']),
+  )
+
+export const questionsProblem = (steps: readonly Step[], known: Known): Refused | null =>
+  firstProblem(steps, ({ questions }, i) =>
+    firstProblem(questions, ({ choices }, k) =>
+      firstProblem(choices, ({ when }) => conditionProblem(when, known, ['steps', i, 'questions', k])),
+    ),
+  )
 
 export function readExpectations(
   file: ScenarioFile,

@@ -52,10 +52,7 @@ export const scenarioSchema = fields({
   $schema: v.optional(v.string()),
   format: v.pipe(v.literal(1, 'expected 1'), v.description('Always 1.')),
   lab: v.pipe(v.string(), v.description('The lab, by its name, such as `raft`.')),
-  rules: described(
-    v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1')),
-    'The version of the lab that the run follows. Exports write it. By default the newest.',
-  ),
+  rules: described(count, 'The version of the lab that the run follows. Exports write it. By default the newest.'),
   title: v.pipe(text, v.nonEmpty('expected a title'), v.description('The name that the reader sees.')),
   about: described(text, 'A description for the reader.'),
   question: v.optional(heading),

@@ -6,7 +6,7 @@ import type { Run } from '../../kernel/run.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { typesNamed } from '../../features/script/message-verbs.ts'
 import { type Met, messageTypeProblem, newCommandProblem } from '../saved-runs/commands/new-command.ts'
-import { done, micros, type Read, refuse } from './scenario-read.ts'
+import { defined, done, micros, type Read, refuse } from './scenario-read.ts'
 import type { ScenarioFile } from './scenario-schema.ts'
 import { workloadProblem } from './schema/setup.ts'
 import type { Script, ScriptCommand, ScriptPart } from '../../features/script/script.ts'
@@ -54,7 +54,7 @@ export function readScript(
     const why = at === null ? null : timeProblem(at, last, end.until, end.text)
     if (why !== null) return refuse([...path, 'at'], `${part.at} ${why}`)
     last = at ?? last
-    const given: ScriptCommand[] = part.do === undefined ? [] : Array.isArray(part.do) ? part.do : [part.do]
+    const given: ScriptCommand[] = [part.do ?? []].flat()
     const commands = given.flatMap((one, k) => expandCommand(lab, one).map((command) => ({ k, command })))
     for (const { k, command } of commands) {
       const read = readScriptCommands({ ...lab, aliases }, command, world)
@@ -79,9 +79,7 @@ export function readScript(
 
 const pauseOf = ({ pause, next, control, button = control, why, shownAfter }: Said['part']): Partial<ScriptPart> => ({
   ...(pause === true && { pause }),
-  ...(next !== undefined && { next }),
-  ...(button !== undefined && { button }),
-  ...(why !== undefined && { why }),
+  ...defined({ next, button, why }),
   ...(shownAfter !== undefined && { shownAfter: micros(shownAfter) }),
 })
 

@@ -23,7 +23,7 @@ import {
   refuse,
   type Refused,
 } from './scenario-read.ts'
-import { type Path, pathText } from '../shape/path.ts'
+import { pathText } from '../shape/path.ts'
 import { checkShape, type ScenarioFile } from './scenario-schema.ts'
 import type { PartFile } from './schema/script.ts'
 import { type ParsedScript, readCommands, readScript } from './scenario-script.ts'
@@ -93,8 +93,7 @@ export interface Orders {
 }
 
 /** A scenario and its lab, or an error with its path. */
-export type ScenarioRead =
-  { ok: true; value: { lab: AnyLab; scenario: Scenario } } | { ok: false; error: string; path: Path }
+export type ScenarioRead = Read<{ lab: AnyLab; scenario: Scenario }>
 
 /** Overrides for a scenario file. */
 export interface ScenarioChange {
@@ -208,17 +207,12 @@ async function interpretBeats(lab: AnyLab, labs: LabLoaders, file: ScenarioFile)
   if (!steps.ok) return steps
   const { title, about = '', fixedSeed = false, recap = [] } = file
   const [first] = runs as [(typeof runs)[number]]
-  const lessonRuns = runs.map(({ scenario: { run, script, orders, expectations, until, ...rest }, source }) => ({
-    run,
-    script,
-    orders,
-    expectations,
-    windowEnds: rest.windowEnds,
-    until,
-    ...defined({ question: rest.question }),
+  const lessonRuns = runs.map(({ scenario, source }) => {
+    const { run, script, orders, expectations, windowEnds, until, question } = scenario
     // A story has checks of its own, and the action that it suggests may break a property.
-    expectsViolation: rest.expectsViolation || source.isStory,
-  }))
+    const expectsViolation = scenario.expectsViolation || source.isStory
+    return { run, script, orders, expectations, windowEnds, until, ...defined({ question }), expectsViolation }
+  })
   const otherLabs = sources.value.map((source) => source.lab).filter(({ id }) => id !== lab.id)
   return done({
     ...first.scenario,
@@ -306,7 +300,7 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
   const why = conditionsProblem(said, known)
   if (why !== null) return why
   const plain = readSteps(file.steps ?? [], places, known)
-  if (!plain.ok) return refuse(plain.path, plain.error)
+  if (!plain.ok) return plain
   const steps = withStages(plain.value, file.steps ?? [], { lab, setup: setup.value, processes })
   if (!steps.ok) return steps
   const staged = readFileStage(file, { lab, setup: setup.value, processes })

@@ -1,10 +1,11 @@
-import { fail, ok, type Result } from '../../base/result.ts'
+import { fail, ok, type Result, shortened } from '../../base/result.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { Sited } from '../../features/sites/sites.ts'
 import type { CutBeat } from '../../features/cuts/cut-beat.ts'
 import type { StageChoice } from '../../features/definition/pictures.ts'
 import type { ServerChoice } from '../../features/rules/opened-server.ts'
 import type { Fired, Script, ScriptCommand } from '../../features/script/script.ts'
+import { done, type Read, refuse } from './scenario-read.ts'
 import type { PartFile } from './schema/script.ts'
 import type { QuestionFile, StepFile } from './schema/steps.ts'
 import type { Path } from '../shape/path.ts'
@@ -155,22 +156,18 @@ export function partsOf(steps: readonly StepFile[]): { said: Said[]; places: num
 }
 
 /** Parses the steps. `places` holds their script part indices. Errors include the field's path. */
-export function readSteps(
-  steps: readonly StepFile[],
-  places: readonly number[],
-  run: Sited,
-): { ok: true; value: Step[] } | { ok: false; error: string; path: Path } {
+export function readSteps(steps: readonly StepFile[], places: readonly number[], run: Sited): Read<Step[]> {
   const read: Step[] = []
   for (const [i, step] of steps.entries()) {
     const questions: Question[] = []
     for (const [k, asked] of (step.questions ?? []).entries()) {
       const question = readQuestion(asked, i, steps.length, run)
-      if (!question.ok) return { ...question, path: ['steps', i, 'questions', k] }
+      if (!question.ok) return refuse(['steps', i, 'questions', k], question.error)
       questions.push(question.value)
     }
     const highlight = (step.highlight ?? []).map((word) => (isHighlight(word, []) ? word : idOf(run, word)))
     const wrong = highlight.find((word) => !isHighlight(word, run.processes))
-    if (wrong !== undefined) return { ...fail(`${HIGHLIGHTS}, found “${wrong}”`), path: ['steps', i, 'highlight'] }
+    if (wrong !== undefined) return refuse(['steps', i, 'highlight'], shortened(`${HIGHLIGHTS}, found “${wrong}”`))
     read.push({
       title: step.title,
       words: step.words,
@@ -182,7 +179,7 @@ export function readSteps(
       part: places[i] as number,
     })
   }
-  return { ok: true, value: read }
+  return done(read)
 }
 
 /** `field` is the name that `when` has in the file. */

@@ -40,8 +40,7 @@ export function checkWith<const S extends v.GenericSchema>(
   value: unknown,
   kind = 'a scenario',
 ): Shaped<v.InferOutput<S>> {
-  const problem = isPlain(value) ? null : { path: [], why: `expected ${kind}, found ${foundText(value)}` }
-  if (problem !== null) return { ok: false, problem }
+  if (!isPlain(value)) return { ok: false, problem: { path: [], why: `expected ${kind}, found ${foundText(value)}` } }
   const result = v.safeParse(schema, value)
   return result.success ? { ok: true, value: result.output } : { ok: false, problem: problemOf(cause(result.issues)) }
 }

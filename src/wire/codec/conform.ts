@@ -5,11 +5,13 @@ import {
   type Field,
   isMap,
   isMissing,
+  isObject,
   MAX_DEPTH,
   type Path,
   pathText,
   type Plain,
   type Schema,
+  WHOLE_LIMIT,
 } from './schema.ts'
 
 /** A value that does not fit its schema. */
@@ -34,9 +36,6 @@ interface Checker {
 export const conform = (schema: Schema, value: unknown, strictness: Strictness): Plain =>
   single({ schema, strictness }, 'Envelope', value, [], 0) as Plain
 
-/** 2^63. */
-const WHOLE_LIMIT = 9_223_372_036_854_775_808
-
 const isWhole = (value: unknown): boolean =>
   Number.isInteger(value) && (value as number) < WHOLE_LIMIT && (value as number) >= -WHOLE_LIMIT
 
@@ -47,9 +46,6 @@ const SCALARS: Readonly<Record<string, readonly [string, (value: unknown) => boo
   bool: ['true or false', (value) => typeof value === 'boolean'],
   string: ['a Unicode text', (value) => typeof value === 'string' && !/\p{Surrogate}/u.test(value)],
 }
-
-const isObject = (value: unknown): value is Plain =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 function expected(path: Path, what: string, value: unknown): never {
   const found = Array.isArray(value) ? 'a list' : isObject(value) ? 'an object' : String(value).slice(0, 40)

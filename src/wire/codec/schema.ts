@@ -45,6 +45,9 @@ export type Path = readonly (string | number)[]
 
 export type Plain = Record<string, unknown>
 
+export const isObject = (value: unknown): value is Plain =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
 /** Bytes that belong together. An encoded message is a list of them. */
 export interface Piece {
   readonly bytes: Uint8Array | readonly number[]
@@ -55,6 +58,8 @@ export interface Piece {
   readonly value?: unknown
 }
 
+/** 2^63. */
+export const WHOLE_LIMIT = 9_223_372_036_854_775_808
 /** gRPC's default limit. */
 export const MAX_BYTES = 4_194_304
 /** The default limit of Google's protobuf libraries. */

@@ -1,15 +1,19 @@
-import { type Composite, type Field, MAX_DEPTH, type Plain, type Schema } from '../codec/schema.ts'
+import {
+  type Composite,
+  type Field,
+  isObject,
+  MAX_DEPTH,
+  type Plain,
+  type Schema,
+  WHOLE_LIMIT,
+} from '../codec/schema.ts'
 
 /** A TLV type is one byte. */
 const MAX_FIELDS = 255
-/** 2^63. */
-const WHOLE_LIMIT = 9_223_372_036_854_775_808
 
 /** The JSON has no schema in one of the binary formats. */
 export class NoSchema extends Error {}
 
-const isObject = (value: unknown): value is Plain =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 const kindOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'list' : typeof value)
 const isAlike = (values: readonly unknown[]): boolean => new Set(values.map(kindOf)).size <= 1
 

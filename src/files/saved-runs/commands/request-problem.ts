@@ -2,6 +2,7 @@ import { listText } from '../../../features/conditions/condition-names.ts'
 import type { FieldKind, Requests, RequestTypes } from '../../../features/definition/parts/verb.ts'
 import { isMapping } from '../../../features/start/rows.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
+import { firstProblem } from '../../shape/first-problem.ts'
 import { foundText } from '../../shape/path.ts'
 
 type Processes = readonly { readonly id: ProcessId }[]
@@ -84,11 +85,7 @@ function kindProblem(path: string, value: unknown, kind: FieldKind, context: Con
   if ('has' in kind) return objectProblem(path, value, kind.has, context)
   if ('types' in kind) return typedProblem(path, value, kind.types, context)
   if (!Array.isArray(value)) return mismatch(path, 'a list', value)
-  for (const [i, item] of value.entries()) {
-    const problem = kindProblem(`${path}[${i}]`, item, kind.listOf, context)
-    if (problem !== null) return problem
-  }
-  return null
+  return firstProblem<unknown, string>(value, (item, i) => kindProblem(`${path}[${i}]`, item, kind.listOf, context))
 }
 
 const mismatch = (path: string, expected: string, found: unknown): string =>

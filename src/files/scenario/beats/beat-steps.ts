@@ -1,6 +1,8 @@
-import { type Known, readCondition } from '../../../features/conditions/condition-names.ts'
+import type { Known } from '../../../features/conditions/condition-names.ts'
+import { firstProblem } from '../../shape/first-problem.ts'
 import type { Path } from '../../shape/path.ts'
-import { defined, done, type Read, refuse, type Refused } from '../scenario-read.ts'
+import { conditionProblem } from '../scenario-conditions.ts'
+import { defined, done, type Read, refuse } from '../scenario-read.ts'
 import type { BeatFile } from '../schema/beats.ts'
 import { type Question, readQuestion, type Said, type Step, type Task, type WrongMove } from '../steps.ts'
 import { readCut } from './beat-cut.ts'
@@ -75,8 +77,8 @@ export function beatSteps(runs: readonly ReadBeats[]): Read<Step[]> {
     if (!questions.ok) return questions
     const { say = '', notes = '', next = null, why, check, cases } = beat
     const wrong =
-      conditionsProblem(check ?? [], run.known, (k) => [...path, 'check', k]) ??
-      conditionsProblem(cases?.map(({ when }) => when) ?? [], run.known, (k) => [...path, 'cases', k, 'when'])
+      firstProblem(check ?? [], (one, k) => conditionProblem(one, run.known, [...path, 'check', k])) ??
+      firstProblem(cases ?? [], ({ when }, k) => conditionProblem(when, run.known, [...path, 'cases', k, 'when']))
     if (wrong !== null) return wrong
     steps.push({
       kind: kindOf(beat) as NonNullable<Step['kind']>,
@@ -114,18 +116,6 @@ function questionOf(beat: BeatFile, by: number, known: Known, path: Path): Read<
   const { ask = '', choices, among, right, answer } = beat
   const read = readQuestion({ ask, choices, among, when: right, answer }, by - 1, by + 1, known, 'right')
   if (!read.ok) return refuse(path, read.error)
-  const conditions = read.value.choices.flatMap(({ when }) => when ?? [])
-  return conditionsProblem(conditions, known, () => [...path, choices ? 'choices' : 'right']) ?? done([read.value])
-}
-
-export function conditionsProblem(
-  conditions: readonly string[],
-  known: Known,
-  pathOf: (i: number) => Path,
-): Refused | null {
-  for (const [i, condition] of conditions.entries()) {
-    const read = readCondition(condition, known)
-    if (!read.ok) return refuse(pathOf(i), read.error)
-  }
-  return null
+  const place = [...path, choices ? 'choices' : 'right']
+  return firstProblem(read.value.choices, ({ when }) => conditionProblem(when, known, place)) ?? done([read.value])
 }

@@ -1,9 +1,10 @@
 import type { Known } from '../../../features/conditions/condition-names.ts'
+import { firstProblem } from '../../shape/first-problem.ts'
 import type { Path } from '../../shape/path.ts'
+import { conditionProblem } from '../scenario-conditions.ts'
 import { defined, done, micros, type Read, refuse, type Refused } from '../scenario-read.ts'
 import type { BeatFile } from '../schema/beats.ts'
 import type { Said, WrongMove } from '../steps.ts'
-import { conditionsProblem } from './beat-steps.ts'
 import type { RunFile } from './lesson-runs.ts'
 import { readOpen } from './beat-open.ts'
 
@@ -34,8 +35,8 @@ export function readWrongMoves(
     if (!read.ok) return read
     const { scenario, known } = read.value
     const unclear =
-      conditionsProblem(when === null ? [] : [when], known, () => [...at, 'when']) ??
-      conditionsProblem(check, known, (i) => [...at, 'check', i])
+      conditionProblem(when, known, [...at, 'when']) ??
+      firstProblem(check, (one, i) => conditionProblem(one, known, [...at, 'check', i]))
     if (unclear !== null) return unclear
     const { script, until, run } = scenario
     const open = readOpen(move, { ...known, setup: run.setup }, [...at, 'open'])
