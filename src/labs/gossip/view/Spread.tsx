@@ -42,26 +42,30 @@ export function Spread({ view, at }: LabProps<GossipView>) {
   )
 }
 
-function Legend({ serf }: { serf: boolean }) {
-  const entries: [string, string][] = [
-    ['measured', 'this run'],
-    ['theory', 'expected, if all servers tick together'],
-    ['own', 'expected, if each server ticks at its own times'],
-    ...(serf ? [['serf', 'Serf’s estimate, by its simulator'] as [string, string]] : []),
-  ]
-  return (
-    <ul className="gossip-lines dim">
-      {entries.map(([kind, text]) => (
-        <li key={kind}>
-          <svg width={28} height={8} aria-hidden="true" className="gossip-spread">
-            <path className={kind} d="M0 4H28" />
-          </svg>
-          {text}
-        </li>
-      ))}
-    </ul>
-  )
+const LINES = {
+  measured: { stroke: 'var(--term-3)', strokeWidth: 2.2 },
+  theory: { stroke: 'var(--dim)', strokeWidth: 1.5, strokeDasharray: '4 4' },
+  own: { stroke: 'var(--term-1)', strokeWidth: 2, strokeDasharray: '1.5 3' },
+  serf: { stroke: 'var(--field)', strokeWidth: 1.2, strokeDasharray: '9 4' },
 }
+
+const Legend = ({ serf }: { serf: boolean }) => (
+  <ul className="gossip-lines dim">
+    <Meaning of="measured" text="this run" />
+    <Meaning of="theory" text="expected, if all servers tick together" />
+    <Meaning of="own" text="expected, if each server ticks at its own times" />
+    {serf && <Meaning of="serf" text="Serf’s estimate, by its simulator" />}
+  </ul>
+)
+
+const Meaning = ({ of, text }: { of: keyof typeof LINES; text: string }) => (
+  <li>
+    <svg width={28} height={8} aria-hidden="true">
+      <path {...LINES[of]} d="M0 4H28" />
+    </svg>
+    {text}
+  </li>
+)
 
 const STEPS = 60
 
@@ -93,16 +97,16 @@ function Curve({ spread, round, rounds, now }: { spread: Plotted; round: number;
           label={`${spread.at.length} of ${spread.of} servers know`}
           x={{ scale: scaleLinear().domain([0, rounds]), format: (n) => `${Number(((n * round) / 1e6).toFixed(2))} s` }}
           y={{ scale: scaleLinear().domain([0, spread.of]), ticks: [0, spread.of], format: String, grid: true }}
-          className="gossip-spread"
         >
           {({ x, y, path }) => (
-            <>
-              {pace?.mode === 'memberlist' && <path className="serf" d={path(expected(serfsEstimate))} />}
-              <path className="theory" d={path(steps.map((share, i) => [i * stretch, share * spread.of]))} />
-              {pace && <path className="own" d={path(expected(unsynchronizedSpread))} />}
-              <path className="measured" d={path(told)} />
-              {known.length <= 60 && known.map(([a, b]) => <circle key={b} cx={x(a)} cy={y(b)} r={2.5} />)}
-            </>
+            <g fill="none">
+              {pace?.mode === 'memberlist' && <path {...LINES.serf} d={path(expected(serfsEstimate))} />}
+              <path {...LINES.theory} d={path(steps.map((share, i) => [i * stretch, share * spread.of]))} />
+              {pace && <path {...LINES.own} d={path(expected(unsynchronizedSpread))} />}
+              <path {...LINES.measured} d={path(told)} />
+              {known.length <= 60 &&
+                known.map(([a, b]) => <circle key={b} cx={x(a)} cy={y(b)} r={2.5} fill="var(--term-3)" />)}
+            </g>
           )}
         </Chart>
       )}

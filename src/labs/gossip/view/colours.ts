@@ -4,6 +4,17 @@ import { joinersOf } from '../view-model/subject.ts'
 import type { GossipView, NewsView, RumourView } from '../view-model/view-types.ts'
 import type { PartProps } from './picture-props.ts'
 
+/** The ground of cards and buttons, in both themes. */
+export const NIGHT = '#171938'
+
+/** The plates and the words of a probe's steps, and of the signs among the servers. */
+export const TONES = {
+  plain: { color: '#d5d6f2' },
+  suspect: { color: '#ffab7a' },
+  right: { color: 'var(--ok)' },
+  wrong: { color: '#2a1c00', fill: '#ffd23f' },
+}
+
 export const NEWS_COLOURS: Readonly<Record<Standing, ColourName>> = {
   alive: '--green',
   suspect: '--orange',

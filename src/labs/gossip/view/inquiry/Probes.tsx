@@ -1,3 +1,4 @@
+import { NIGHT } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
 import { Arrow, Cross, distance, type Route, routeIn, StagePart } from '../../../../ui/index.ts'
 import type { Inquiry } from '../../view-model/view-types.ts'
@@ -9,7 +10,12 @@ const ANSWERED = { color: 'var(--ok)', width: 4 }
 export function Probes({ inquiry, world, layout, view }: PartProps & { inquiry: Inquiry }) {
   return (
     <StagePart name="probes">
-      <g className="gossip-probes" data-step={inquiry.step} aria-hidden="true">
+      <g
+        className="gossip-probes"
+        data-step={inquiry.step}
+        opacity={inquiry.step === 'dead' ? 0.6 : 1}
+        aria-hidden="true"
+      >
         {legsOf(inquiry, world, view.lossyLinks).map(({ from, to, state, isDirect }) => {
           const route = routeIn(layout, from, to)
           const look = state === 'answered' ? ANSWERED : { width: isDirect ? 4 : 2.5, dashed: state !== 'asked' }
@@ -31,7 +37,7 @@ function Failure({ route }: { route: Route }) {
   const { x, y } = route(Math.max(0.5, 1 - 70 / distance(route(0), route(1))))
   return (
     <g className="gossip-cross">
-      <circle cx={x} cy={y} r={11} fill="#171938" />
+      <circle cx={x} cy={y} r={11} fill={NIGHT} />
       <Cross {...{ x, y }} r={5} />
     </g>
   )

@@ -2,6 +2,7 @@ import { type Micros, plural } from '../../../../kit/index.ts'
 import { type Box, clamp, inset, Label, memoByValue, row, StagePart } from '../../../../ui/index.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
 import { countdownText, isFalseDeath, patienceText, secondsText } from '../../view-model/words.ts'
+import { NIGHT, TONES } from '../colours.ts'
 
 interface Step {
   /** Wordings, from the longest. */
@@ -41,13 +42,11 @@ export function Steps({ view, now, box }: { view: GossipView; now: Micros; box: 
   const cells = row({ ...box, ...rest }, steps.length)
   return (
     <StagePart name="steps">
-      <g className="gossip-steps">
-        <rect {...inset(box, -3)} rx={14} />
-        <Label text={headOf(inquiry)} box={inset(head, 6)} size={style.head} lines={lines} weight={700} />
-        {steps.map((step, i) => (
-          <Cell key={step.title.at(-1)} {...step} box={cells[i] as Box} style={style} />
-        ))}
-      </g>
+      <rect {...inset(box, -3)} rx={14} fill={NIGHT} opacity={0.94} />
+      <Label text={headOf(inquiry)} box={inset(head, 6)} size={style.head} lines={lines} weight={700} />
+      {steps.map((step, i) => (
+        <Cell key={step.title.at(-1)} {...step} box={cells[i] as Box} style={style} />
+      ))}
     </StagePart>
   )
 }
@@ -59,16 +58,32 @@ function headOf(inquiry: Inquiry | null): string {
   return step === 'unnoticed' ? `Who will ping ${target}?` : `The others’ view of ${target}`
 }
 
+const STATES: Readonly<Record<Step['state'], { color: string; fill?: string; stroke?: string }>> = {
+  idle: TONES.plain,
+  failed: TONES.plain,
+  waiting: { color: 'var(--gossip-ping)', stroke: 'currentColor' },
+  suspect: { ...TONES.suspect, stroke: 'currentColor' },
+  right: TONES.right,
+  wrong: TONES.wrong,
+}
+
 const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Record<'step' | 'outcome', number> }) {
   const { title, outcome, state, left, box, style } = props
+  const { color, fill = '#262952', stroke } = STATES[state]
   const plate = inset(box, 2, 0)
   const line = (share: number) => ({ box: inset(plate, 3), y: box.y + box.height * share })
   return (
-    <g className="gossip-step" data-state={state}>
-      <rect {...plate} rx={11} />
-      {left !== undefined && <rect className="gossip-left" {...plate} width={plate.width * left} rx={11} />}
+    <g className="gossip-step" data-state={state} color={color}>
+      <rect {...plate} rx={11} fill={fill} stroke={stroke} strokeWidth={2} />
+      {left !== undefined && <rect {...plate} width={plate.width * left} rx={11} fill={color} opacity={0.24} />}
       <Label {...line(outcome[0] === '' ? 0.5 : 0.28)} text={title} size={style.step} />
-      <Label {...line(0.7)} text={outcome} size={style.outcome} weight={700} className="gossip-outcome" />
+      <Label
+        {...line(0.7)}
+        text={outcome}
+        size={style.outcome}
+        weight={700}
+        color={state === 'failed' ? '#ffb3ac' : color}
+      />
     </g>
   )
 })

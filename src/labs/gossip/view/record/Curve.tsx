@@ -1,5 +1,5 @@
 import { curveMonotoneX, line } from 'd3'
-import { type Box, memoByValue } from '../../../../ui/index.ts'
+import { type Box, memoByValue, Stroke } from '../../../../ui/index.ts'
 import { type Axis, xOfColumn } from './axis.ts'
 
 interface CurveProps {
@@ -21,23 +21,31 @@ export const Curve = memoByValue(function Curve({ known, all, most, earlier, isR
   const path = line<number>((_, i) => xOfColumn(axis, i), yOf).curve(curveMonotoneX)
   const steps = all.map((count, i) => `H${xOfColumn(axis, i) - axis.pitch / 2}V${yOf(count)}`).slice(1)
   const compared = Math.max(axis.early, isRace ? known.length : 0)
-  const half = Math.min(18, axis.pitch * 0.36)
+  const everyone = `M${box.x} ${yOf(all[0] ?? 0)}${steps.join('')}H${box.x + box.width}`
+  const width = Math.min(36, axis.pitch * 0.72)
+  const barOf = (i: number, n: number) => ({
+    x: xOfColumn(axis, i) - width / 2,
+    y: yOf(n),
+    width,
+    height: base - yOf(n),
+  })
   return (
-    <g className="gossip-curve" role="img" aria-label={`Servers that know, step by step: ${known.join(', ')}`}>
-      <path className="gossip-everyone" d={`M${box.x} ${yOf(all[0] ?? 0)}${steps.join('')}H${box.x + box.width}`} />
+    <g fill="currentColor" role="img" aria-label={`Servers that know, step by step: ${known.join(', ')}`}>
+      <Stroke d={everyone} color="var(--gossip-unlit)" width={1} dash="2 5" />
       {[...known.entries()].map(([i, count]) => (
-        <rect key={i} x={xOfColumn(axis, i) - half} y={yOf(count)} width={2 * half} height={base - yOf(count)} rx={3} />
+        <rect key={i} {...barOf(i, count)} rx={3} opacity={0.28} />
       ))}
       {earlier.map(({ known: counts, color, dash }) => (
-        <path
+        <Stroke
           key={dash}
           d={path(counts.slice(0, compared)) ?? ''}
           color={color}
-          strokeDasharray={dash}
+          width={2.2}
+          dash={dash}
           opacity={0.85}
         />
       ))}
-      <path d={path(isRace ? known : known.slice(0, axis.early)) ?? ''} />
+      <Stroke d={path(isRace ? known : known.slice(0, axis.early)) ?? ''} color="currentColor" width={2.2} />
       {axis.pitch > 10 &&
         [...known.entries()].map(([i, count]) => <circle key={i} cx={xOfColumn(axis, i)} cy={yOf(count)} r={3.5} />)}
     </g>

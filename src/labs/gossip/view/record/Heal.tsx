@@ -23,7 +23,7 @@ export function untilHeal({ record, view, guide }: PartProps & { record: RecordV
 
 export const Heal = ({ x, top, foot, isTiny }: Record<'x' | 'top' | 'foot', number> & { isTiny: boolean }) => (
   <>
-    <path className="gossip-heal" d={`M${x} ${top}V${foot}`} />
+    <path d={`M${x} ${top}V${foot}`} stroke="var(--ok)" strokeWidth={1.5} strokeDasharray="4 4" />
     {!isTiny && (
       <Label text="the cut heals" anchor="end" x={x - 6} y={top + 12} size={14} color="var(--ok)" weight={600} />
     )}

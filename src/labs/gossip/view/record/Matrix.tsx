@@ -12,6 +12,16 @@ const LOOKS: Readonly<Record<Verdict, readonly [words: string, sign: string]>> =
   left: ['has left', 'm-4 0h8m-3 -3l3 3l-3 3'],
   unknown: ['unknown or forgotten', 'm-3 0h6'],
 }
+const PAINTS: Readonly<Record<Verdict, { fill: string; color: string }>> = {
+  alive: { fill: '#22254d', color: '#86dba5' },
+  suspected: { fill: '#ffab7a', color: '#2a1c00' },
+  dead: { fill: '#5b5e72', color: '#fff' },
+  wrong: { fill: '#b03a5b', color: '#fff' },
+  unnoticed: { fill: '#22254d', color: '#86dba5' },
+  left: { fill: 'var(--gossip-left)', color: '#fff' },
+  unknown: { fill: '#54489c', color: '#fff' },
+}
+const PEN = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const
 const TITLE = ['Each row: what that server believes about …', 'What each believes about …']
 const VERDICTS = Object.keys(LOOKS) as Verdict[]
 const plateOf = (width: number): string =>
@@ -21,12 +31,17 @@ const NAMED = 30
 const NAMES = 34
 const HEAD = 42
 const LINE = 20
+const NEWCOMER = { fill: 'none', stroke: 'var(--gossip-new)', strokeWidth: 1.5 }
 
 /** All cells of one verdict are two paths, because 3,600 elements would be too many. */
 const Cells = ({ verdict, moves, width = 20 }: { verdict: Verdict; moves: readonly string[]; width?: number }) => (
-  <g data-verdict={verdict} data-count={moves.length}>
+  <g data-verdict={verdict} data-count={moves.length} {...PAINTS[verdict]}>
     <path d={moves.map((move) => move + plateOf(width)).join('')} />
-    <path d={moves.map((move) => move + LOOKS[verdict][1]).join('')} />
+    <path
+      d={moves.map((move) => move + LOOKS[verdict][1]).join('')}
+      {...PEN}
+      strokeWidth={verdict === 'alive' ? 6 : 1.7}
+    />
   </g>
 )
 
@@ -81,6 +96,8 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
   const across = Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / pitch)
   const named = Math.max(0, rows.map(({ id }) => id).indexOf(newcomer ?? ''))
   const label = shown.map((verdict) => `${movesOf(verdict).length} ${LOOKS[verdict][0]}`).join(', ')
+  const borderAt = (i: number) =>
+    `M0 ${i * cell}h${width}M${i * pitch} ${across === 1 ? '-20v20' : 0}${upright(rows, cell)}`
   return (
     <g className="gossip-matrix" role="img" aria-label={`What the servers believe about each other: ${label}`}>
       <Label text={TITLE} className="note" x={box.x + box.width / 2} y={box.y + 9} width={box.width} size={14} />
@@ -98,12 +115,7 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
           {absence && down === 1 && (
             <Label text={absence} className="note" x={width / 2} y={(i + 0.5) * cell} size={14} />
           )}
-          {i > 0 && own !== rows[i - 1]?.side && (
-            <path
-              className="gossip-border"
-              d={`M0 ${i * cell}h${width}M${i * pitch} ${across === 1 ? '-20v20' : 0}${upright(rows, cell)}`}
-            />
-          )}
+          {i > 0 && own !== rows[i - 1]?.side && <path d={borderAt(i)} stroke="var(--gossip-lost)" strokeWidth={1.5} />}
         </g>
       ))}
       <g transform={`translate(${x} ${y}) scale(${cell / 20})`}>
@@ -111,7 +123,7 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
           <Cells key={verdict} verdict={verdict} moves={movesOf(verdict, units)} width={units} />
         ))}
       </g>
-      {newcomer && <rect className="gossip-new" x={x + named * pitch} y={y} width={pitch} height={height} rx={5} />}
+      {newcomer && <rect {...NEWCOMER} x={x + named * pitch} y={y} width={pitch} height={height} rx={5} />}
       <AskingCells {...{ rows, x, y, width, height }} />
       {legend.map(({ entry: verdict, ...at }) => (
         <g key={verdict} transform={`translate(${box.x + at.x} ${y + height + 6 + LINE * (at.line + 0.5)})`}>

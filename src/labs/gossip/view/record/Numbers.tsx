@@ -32,9 +32,9 @@ export const Numbers = memoByValue(function Numbers({ rows, axis, left, last }: 
       {[...shares.entries()].map(
         ([i, share]) =>
           share !== null && (
-            <g key={i} className="gossip-share" transform={`translate(${xOfColumn(axis, i) - bar / 2} ${y - 8})`}>
-              <rect width={bar} height={16} rx={3} />
-              <rect width={bar * share} height={16} rx={3} />
+            <g key={i} transform={`translate(${xOfColumn(axis, i) - bar / 2} ${y - 8})`}>
+              <rect width={bar} height={16} rx={3} fill="#262952" />
+              <rect width={bar * share} height={16} rx={3} fill="#5b55a8" />
             </g>
           ),
       )}

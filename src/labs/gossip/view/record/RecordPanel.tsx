@@ -1,4 +1,5 @@
 import { type Box, inset, Label, Mark, middleOf, onDemand, row, setInputs, useShows } from '../../../../ui/index.ts'
+import { NIGHT } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
 import { AllServersButton } from '../stage/StageButton.tsx'
 import { footHeight } from './Settings.tsx'
@@ -34,7 +35,7 @@ export function RecordPanel(props: PartProps) {
   if (picture === 'rounds' && hasBars) return <RoundBars {...props} />
   return (
     <g className="gossip-record" role="group" aria-label="The record" data-folded={isFolded || undefined} data-drag>
-      <rect className="gossip-card" {...panel} rx={isBare ? 0 : 16} />
+      <rect {...panel} rx={isBare ? 0 : 16} fill={NIGHT} />
       {(hasTabs ? tabs : []).map((one, i) => (
         <Tab key={one.id} {...one} box={cells[i] as Box} isOpen={!isFolded && one.id === tab} choose={choose} />
       ))}

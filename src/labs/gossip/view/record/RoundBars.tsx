@@ -1,7 +1,7 @@
 import { capitalize } from '../../../../kit/index.ts'
 import { type Box, inset, Label, StagePart, useShows } from '../../../../ui/index.ts'
 import { paceText } from '../../view-model/words.ts'
-import { newestColour } from '../colours.ts'
+import { newestColour, NIGHT } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
 import { countsByRound } from './spread-counts.ts'
 
@@ -17,7 +17,7 @@ export function RoundBars({ view, at, layout: { record: panel, room } }: PartPro
   const box = { x: panel.x + 68, y: panel.y + 44, width: panel.width - 78, height: panel.height - 48 }
   return (
     <>
-      <rect className="gossip-card" {...panel} rx={16} />
+      <rect {...panel} rx={16} fill={NIGHT} />
       <Label text={titles} box={inset(panel, 14)} y={panel.y + 22} anchor="start" size={size + 3} weight={700} />
       {rumour && (
         <Bars {...{ box, size, color }} counts={countsByRound(rumour, view.settings.pace.round, at)} all={rumour.of} />

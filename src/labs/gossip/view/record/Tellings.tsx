@@ -1,5 +1,15 @@
 import { range } from 'd3'
-import { type Box, clamp, flow, Label, StagePart, textWidth, useInputs, useShows } from '../../../../ui/index.ts'
+import {
+  type Box,
+  clamp,
+  flow,
+  Label,
+  StagePart,
+  Stroke,
+  textWidth,
+  useInputs,
+  useShows,
+} from '../../../../ui/index.ts'
 import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
 import { colourOf, newestColour } from '../colours.ts'
 import { serverOf } from '../describe.ts'
@@ -119,8 +129,8 @@ export function Tellings(props: Props) {
 }
 
 const Key = ({ name, color, dash, x, y, width }: Record<'name' | 'color' | 'dash', string> & Omit<Box, 'height'>) => (
-  <g className="gossip-curve" data-key={name} transform={`translate(${x} ${y})`}>
-    <path d="M1 0h18" style={{ color }} strokeDasharray={dash} />
+  <g data-key={name} transform={`translate(${x} ${y})`}>
+    <Stroke d="M1 0h18" color={color} width={2.2} dash={dash} />
     <Label text={name} anchor="start" x={25} width={width - 25} size={14} color={color} weight={600} />
   </g>
 )
@@ -189,12 +199,11 @@ function Columns({ record, axis, box }: { record: RecordView; axis: Axis; box: B
   const { pitch } = axis
   const column = { x: xOfColumn(axis, present) - pitch / 2, y: box.y - 2, width: pitch, height: box.height + 3 }
   const x = (xOfColumn(axis, axis.early - 1) + xOfColumn(axis, axis.early)) / 2
+  const zigzag = `M${x - 2} ${box.y}${'l4 6l-4 6'.repeat(box.height / 12)}`
   return (
     <>
       {present >= 0 && <rect className="gossip-present" {...column} rx={8} />}
-      {late.length > 0 && (
-        <path className="gossip-break" d={`M${x - 2} ${box.y}${'l4 6l-4 6'.repeat(box.height / 12)}`} />
-      )}
+      {late.length > 0 && <path d={zigzag} fill="none" stroke="var(--gossip-unlit)" strokeWidth={1.5} />}
       {late.length > 0 && box.x + box.width - x > 32 && (
         <Label text="later" anchor="start" x={x + 9} y={box.y + LINE / 2} size={13} weight={500} />
       )}

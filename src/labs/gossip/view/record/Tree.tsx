@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import { type Box, Label, memoByValue } from '../../../../ui/index.ts'
 import type { Learner } from '../../view-model/view-types.ts'
+import { NIGHT } from '../colours.ts'
 import { lineTo } from '../stage/pointed.ts'
 
 type Node = Learner & { x: number; hasForgotten: boolean }
@@ -33,6 +34,10 @@ const widthOf = (pitch: number): number => (pitch > 50 ? NAMED + 6 : NAMED)
 /** How many rows the tree takes with its names. */
 export const rowsOf = (nodes: readonly Node[], pitch: number): number => arranged(nodes, widthOf(pitch)).rows
 
+const EDGE = { fill: 'none', stroke: `color-mix(in srgb, currentColor 66%, ${NIGHT})`, strokeWidth: 1.6 }
+const SYNC = { stroke: 'var(--ok)', strokeDasharray: '4 4' }
+const TRACED = { stroke: '#fff', strokeWidth: 3 }
+
 interface TreeProps {
   nodes: readonly Node[]
   /** The width of a column. */
@@ -60,21 +65,29 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
           const a = at(teller)
           const b = at(i)
           const d = a.y === b.y ? `M${a.x} ${a.y}H${b.x}` : `M${a.x - width * 0.3} ${a.y}V${b.y - 5}q0 5 5 5H${b.x}`
-          const data = { 'data-branch': `${nodes[teller]?.id} ${id}`, 'data-sync': byAntiEntropy || undefined }
-          return <path key={i} d={d} {...data} data-traced={line.includes(i) || undefined} />
+          const look = { ...EDGE, ...(byAntiEntropy && SYNC), ...(line.includes(i) && TRACED) }
+          return <path key={i} d={d} {...look} data-branch={`${nodes[teller]?.id} ${id}`} />
         })}
-      {[...nodes.entries()].map(([i, { id, hasForgotten }]) => (
-        <g
-          key={i}
-          transform={`translate(${at(i).x} ${at(i).y})`}
-          data-about={id}
-          data-forgot={hasForgotten || undefined}
-          data-traced={line.includes(i) || undefined}
-        >
-          <rect x={-width / 2} y={-height / 2} {...{ width, height }} rx={Math.min(6, height / 2)} />
-          {isNamed && <Label text={id} y={-1} size={14} weight={680} />}
-        </g>
-      ))}
+      {[...nodes.entries()].map(([i, { id, hasForgotten }]) => {
+        const fill = line.includes(i) ? '#fff' : hasForgotten ? '#9a9bb0' : 'currentColor'
+        return (
+          <g
+            key={i}
+            transform={`translate(${at(i).x} ${at(i).y})`}
+            data-about={id}
+            data-forgot={hasForgotten || undefined}
+          >
+            <rect
+              x={-width / 2}
+              y={-height / 2}
+              {...{ width, height, fill }}
+              rx={Math.min(6, height / 2)}
+              stroke={NIGHT}
+            />
+            {isNamed && <Label text={id} y={-1} size={14} weight={680} color="#2a2140" />}
+          </g>
+        )
+      })}
     </g>
   )
 })

@@ -49,7 +49,7 @@ export function Crowd(props: PartProps) {
       </div>
       <svg className="gossip-crowd-signs drawing" width={field.width} height={geometry.height}>
         {ringed.map(({ x, y, r }) => (
-          <circle key={`${x} ${y}`} className="gossip-ringed" cx={x} cy={y} r={r + 4} />
+          <circle key={`${x} ${y}`} cx={x} cy={y} r={r + 4} fill="none" stroke="var(--term-2)" strokeWidth={2.5} />
         ))}
         <Signs {...props} pointed={hovered ?? selected} />
       </svg>

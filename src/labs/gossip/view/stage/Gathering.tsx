@@ -119,6 +119,8 @@ function useTools({ guide, view }: PictureProps): Pick<PartProps, 'isCalm' | 'ha
 
 type LayerProps = PartProps & { isFleeting: boolean }
 
+const LOSSY = { fill: 'none', stroke: 'var(--fault)', strokeWidth: 12, strokeDasharray: '4 4' }
+
 function Floor(props: LayerProps) {
   const { view, layout, inquiry, guide, isFleeting } = props
   const hasWall = layout.isCanvas && !view.sides.some(({ isHeard }) => isHeard)
@@ -134,7 +136,7 @@ function Floor(props: LayerProps) {
       {hasWall && layout.cutLines.map((line) => <Wall key={line[0].x} line={line} />)}
       {view.lossyLinks.map(({ from, to }) => {
         const route = routeIn(layout, from, to)
-        return route && <path key={`${from} ${to}`} className="gossip-lossy" d={pathOf(route)} />
+        return route && <path key={`${from} ${to}`} d={pathOf(route)} {...LOSSY} />
       })}
       {inquiry && !isSettled && <Probes {...props} inquiry={inquiry} />}
       {!isFleeting && (layout.clearing || layout.isCanvas) && <Calls {...props} />}

@@ -95,7 +95,7 @@ const Robot = memo(function Robot(props: RobotProps) {
   const Figure = phase === 'left' ? Departed : Seat
   return (
     <Server {...{ id, label }} data={{ 'data-believed': reputed, 'data-phase': phase, 'data-news': news }}>
-      {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${light})`} />}
+      {glows && <circle r={r * 2.3} fill={`url(#${light})`} pointerEvents="none" />}
       {props.copies !== null && (
         <Outbox left={props.copies} of={props.mostCopies} r={r} colour={face.colour} hand={props.hand} />
       )}

@@ -1,5 +1,5 @@
 import { range, sort } from 'd3'
-import { type CSSProperties, memo, use } from 'react'
+import { memo, use } from 'react'
 import {
   add,
   AskWhy,
@@ -23,6 +23,7 @@ import {
 } from '../../../../ui/index.ts'
 import { asksOf } from '../../narration/subjects.ts'
 import { FEW } from '../../scripting/topics.ts'
+import { NIGHT, TONES } from '../colours.ts'
 import { legsOf } from '../inquiry/legs.ts'
 import { WAIT_BAR, WaitBar } from '../inquiry/WaitBar.tsx'
 import type { PartProps } from '../picture-props.ts'
@@ -102,6 +103,30 @@ const isLarge = ({ kind, words: [value = ''] }: Sign, { field }: GossipLayout): 
 
 const weightOf = (line: number): number => (line === 0 ? 700 : 500)
 
+const LOOKS: Readonly<Record<Sign['tone'], { color: string; fill?: string; hasRim?: boolean }>> = {
+  ...TONES,
+  suspect: { ...TONES.suspect, hasRim: true },
+  right: { ...TONES.right, hasRim: true },
+  dead: { color: '#fff', fill: '#05060f', hasRim: true },
+  lost: { color: 'var(--gossip-lost)' },
+  value: { color: '#2a2140', hasRim: true },
+}
+
+type PlateProps = { sign: Sign; box: Box; rx: number; server: Place | undefined }
+
+/** A sign's plate, with a tail to its server. A server's plain tag has a fine rim, and its value has none. */
+function SignPlate({ sign: { kind, tone, colour }, box, rx, server }: PlateProps) {
+  const { color, fill = colour ? `var(${colour})` : NIGHT, hasRim } = LOOKS[tone]
+  const isFine = kind === 'tag' && tone === 'plain'
+  const isRimmed = isFine || (hasRim && !(kind === 'tag' && tone === 'value'))
+  return (
+    <>
+      {server && <path d={tailPath(box, server)} fill={tone === 'value' || tone === 'wrong' ? fill : color} />}
+      <rect {...box} rx={rx} fill={fill} stroke={isRimmed ? color : 'none'} strokeWidth={isFine ? 1 : 2} />
+    </>
+  )
+}
+
 interface PlacedProps extends Pick<PartProps, 'layout' | 'hasClients'>, Record<'cutMarks' | 'drawings', Box[]> {
   signs: readonly Sign[]
 }
@@ -127,7 +152,7 @@ const Placed = memo(
             (['banner', 'shared'].includes(sign.kind) ? undefined : placeOf(covering, size, layout, avoided))
           if (found === undefined) return null
           taken.push(found.box)
-          const { kind, id, tone, colour } = sign
+          const { kind, id, tone } = sign
           const { x } = middleOf(found.box)
           const top = found.box.y
           // A hanging value may lie on a button. The server's menu has the same question for the keyboard.
@@ -139,14 +164,13 @@ const Placed = memo(
               onClick={why}
               {...{ [`data-${kind}`]: id }}
               data-tone={tone}
-              style={colour && ({ '--plate': `var(${colour})` } as CSSProperties)}
+              color={LOOKS[tone].color}
             >
-              {own && <path d={tailPath(found.box, own)} />}
-              <rect {...found.box} rx={size * 0.72} />
+              <SignPlate sign={sign} box={found.box} rx={size * 0.72} server={own} />
               {found.lines.map((text, i) => (
                 <Label key={text} {...{ text, x, size }} y={top + size * (0.775 + 1.25 * i)} weight={weightOf(i)} />
               ))}
-              {sign.waits && <WaitBar waits={sign.waits} sign={found.box} />}
+              {sign.waits && <WaitBar waits={sign.waits} sign={found.box} isBright={tone === 'wrong'} />}
             </g>
           )
         })}

@@ -11,7 +11,7 @@ import {
 } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { countText } from '../../view-model/words.ts'
-import { rumourColour, shapeOf } from '../colours.ts'
+import { NIGHT, rumourColour, shapeOf } from '../colours.ts'
 import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { pointedText } from './pointed.ts'
@@ -82,7 +82,7 @@ function Count(props: PartProps & { box: Box }) {
 
 const Totals = ({ view, box, layout }: PartProps & { box: Box }) => (
   <StagePart name="totals">
-    <rect className="gossip-card" {...box} rx={12} />
+    <rect {...box} rx={12} fill={NIGHT} />
     <Label text={totalsOf(view)} box={inset(box, 10)} size={layout.room.narrow ? 13 : 16} lines={2} weight={640} />
   </StagePart>
 )
@@ -97,7 +97,7 @@ function Remark(props: PartProps & { box: Box }) {
   const showsPings = useShows('pings') && !layout.isSheet
   const inner = { x: box.x + 10, width: box.width - 20, anchor: 'start', size: layout.room.narrow ? 13 : 15 } as const
   const key = layout.isGroup ? 0 : 18
-  const plate = <rect className="gossip-card" {...box} rx={12} />
+  const plate = <rect {...box} rx={12} fill={NIGHT} />
   const mayFollow = guide !== 'beats' && inquiry === null && chosen && chosen.suspectedBy + chosen.deadTo > 0
   if (pointed !== null && (view.newcomer || serverOf(view, pointed)?.news) && !(mayFollow && pointed === selected))
     return (

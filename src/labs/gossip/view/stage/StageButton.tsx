@@ -1,4 +1,5 @@
 import { type Box, boxAround, Label, Mark, middleOf, setInputs, textWidth, usePicture } from '../../../../ui/index.ts'
+import { NIGHT } from '../colours.ts'
 
 const SIZE = 15
 
@@ -11,7 +12,7 @@ export function buttonBox(text: string, right: number, y: number): Box {
 export function StageButton({ id, text, box, onPress }: { id: string; text: string; box: Box; onPress(): void }) {
   return (
     <Mark id={id} label={text} className="gossip-button" onPress={onPress}>
-      <rect {...box} rx={16} />
+      <rect {...box} rx={16} fill={NIGHT} stroke="var(--accent)" strokeWidth={1.5} />
       <Label text={text} {...middleOf(box)} size={SIZE} weight={600} />
     </Mark>
   )

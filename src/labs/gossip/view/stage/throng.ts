@@ -1,4 +1,4 @@
-import type { Box } from '../../../../ui/index.ts'
+import { type Box, boxAround, overlaps } from '../../../../ui/index.ts'
 import type { Place } from './ground.ts'
 
 /** Loose rows on the hillside, smaller and denser with the distance. Nobody stands in the `taken` boxes. */
@@ -17,14 +17,10 @@ export function throng(count: number, width: number, height: number, taken: read
       }
       y += step
     }
-    return spots.filter((spot) => !taken.some((box) => touches(spot, box)))
+    return spots.filter((spot) => !taken.some((box) => overlaps(boxAround(spot, 1.5 * spot.r, 1.5 * spot.r), box)))
   }
   let pitch = 1.15 * Math.sqrt((width * height) / count)
   while (pitch > 1 && rows(pitch).length < count) pitch *= 0.99
   const spots = rows(pitch)
   return Array.from({ length: count }, (_, i) => spots.at(-1 - Math.floor((i * spots.length) / count)) as Place)
 }
-
-const touches = ({ x, y, r }: Place, box: Box): boolean =>
-  Math.abs(x - box.x - box.width / 2) < box.width / 2 + 1.5 * r &&
-  Math.abs(y - box.y - box.height / 2) < box.height / 2 + 1.5 * r

@@ -115,10 +115,8 @@ function Logs(props: Props) {
           const progress = followers?.find(({ id }) => id === server.id)
           return (
             <g key={server.id} data-row={server.id}>
-              <rect className="raft-band" {...band} height={height + below + pad - 1} rx={10} />
-              <g opacity={server.status === 'down' ? 0.6 : undefined}>
-                <Entries {...{ server, view, columns, isFast }} box={cells} />
-              </g>
+              <rect {...band} height={height + below + pad - 1} rx={10} fill="var(--ink)" opacity={0.045} />
+              <Entries {...{ server, view, columns, isFast }} box={cells} />
               {world && ofRepair(server, view) && progress?.mode === 'probe' && (
                 <Check {...{ server, view, world, columns }} cellsOf={logOf} />
               )}

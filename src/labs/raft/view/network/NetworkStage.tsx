@@ -128,16 +128,14 @@ function Client({ view: { network }, world, layout: { xs, floor, size, font } }:
   )
 }
 
+const MASK = 'M-24,-119h48v17h-48zM-9,-114h8v8h-8zM8,-114h8v8h-8z'
+
 function Intruder({ layout: { xs, floor, size, font }, room }: { layout: NetworkLayout; room: Room }) {
   const [x = 0] = xs
   return (
     <g data-stage-part="intruder">
       <Person x={x} y={floor} size={size * 1.2} who="Eve" hue={null} facing="right" mood="happy">
-        <path
-          d="M-24,-119h48v17h-48zM-9,-114h8v8h-8zM8,-114h8v8h-8z"
-          fillRule="evenodd"
-          style={{ fill: '#22252c', stroke: 'none' }}
-        />
+        <path d={MASK} fillRule="evenodd" style={{ fill: '#22252c', stroke: 'none' }} />
       </Person>
       <Label text="intruder" x={x} y={floor + font} size={font} weight={660} color="var(--bad)" />
       <Bubble
@@ -216,14 +214,12 @@ function Queues({ view: { network, servers }, world, layout, at }: MeterProps) {
     const y = floor + font * 2.5
     const across = Math.max(2, Math.min(10, Math.floor((right - left - size - 12) / 15)))
     const drawn = Math.min(count, across * Math.floor(size / 11))
+    const letterAt = (n: number) =>
+      `M${x + ((n % across) - across / 2) * 15} ${floor - 10 - Math.floor(n / across) * 11}h13v9h-13zl6.5 5l6.5 -5`
     return (
       <g key={id}>
         {Array.from({ length: drawn }, (_, n) => (
-          <path
-            key={n}
-            d={`M${x + ((n % across) - across / 2) * 15} ${floor - 10 - Math.floor(n / across) * 11}h13v9h-13zl6.5 5l6.5 -5`}
-            style={{ fill: 'var(--panel)', stroke: 'var(--warn)' }}
-          />
+          <path key={n} d={letterAt(n)} fill="var(--panel)" stroke="var(--warn)" />
         ))}
         <Label text={`${world.network.bandwidth} bytes/s, ${count} queued`} {...{ x, y }} size={font} weight={660} />
       </g>

@@ -22,10 +22,23 @@ export function Check({ server, view, world, cellsOf, columns }: Grid & Moment &
   ))
 }
 
+const VERDICTS: Readonly<Record<string, string>> = { mismatch: 'var(--bad)', stored: 'var(--ok)' }
+
 export function Ring({ id, index, check, cellsOf, columns }: Grid & { id: string; index: number; check?: string }) {
   const { y = 0, height = 0 } = cellsOf(id) ?? {}
   if (!isInView(columns, index)) return null
   const place = `translate(${xOf(columns, index)} ${y + height / 2})`
   const frame = frameOf(cellWidth(columns) + 7, height + 7)
-  return <rect className="raft-compared" data-check={check} transform={place} {...frame} />
+  const stroke = VERDICTS[check ?? ''] ?? 'var(--ink)'
+  return (
+    <rect
+      {...frame}
+      data-check={check}
+      transform={place}
+      fill="none"
+      stroke={stroke}
+      strokeWidth={3.5}
+      pointerEvents="none"
+    />
+  )
 }

@@ -42,7 +42,7 @@ export function Entries({ server, view, box, columns, isFast }: Props & { view: 
   const showsSerials = useShows('sessions', false)
   const Place = isFast ? Fixed : Appear
   return (
-    <>
+    <g opacity={server.status === 'down' ? 0.6 : undefined}>
       <Snapshot {...{ server, box, columns }} />
       {/* An entry that appears just as the layout changes could keep its old place. */}
       <Presence key={`${box.x} ${y} ${box.width}`}>
@@ -65,7 +65,7 @@ export function Entries({ server, view, box, columns, isFast }: Props & { view: 
             </Place>
           ))}
       </Presence>
-    </>
+    </g>
   )
 }
 
@@ -96,6 +96,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
   const color = isSolid ? hueInk(hue) : 'var(--ink)'
   const tint = isShaded ? hueSoft(hue) : `color-mix(in srgb, ${hueColor(hue)} 30%, var(--panel))`
   const paint = { fill: isSolid ? hueColor(hue) : tint, stroke: hueColor(hue) }
+  const dashes = isShaded && !committed ? '6 4' : undefined
   const indent = isSpelled ? 56 : 18
   const words = {
     text: wordingsOf(text, props),
@@ -106,7 +107,7 @@ const Entry = memoByValue(function Entry(props: EntryProps) {
   return (
     <WhyMark {...mark}>
       <title>{mark.label}</title>
-      <rect className="raft-cell" {...frameOf(width, height)} data-dashed={isShaded && !committed} style={paint} />
+      <rect className="raft-cell" {...frameOf(width, height)} strokeDasharray={dashes} style={paint} />
       <Label
         text={hasSerial && isSpelled ? `${who(client)} #${serial}` : isSpelled ? `term ${term}` : String(term)}
         x={isBeside ? (indent + 2 - width) / 2 : 0}

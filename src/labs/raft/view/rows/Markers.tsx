@@ -6,7 +6,7 @@ import type { RowBoxes } from './layout.ts'
 
 const Flag = ({ height }: { height: number }) => <path className="raft-commit" d={`M0 ${height + 2}V-3l-9 3.5l9 3.5`} />
 const Pointer = ({ size }: { size: number }) => (
-  <path className="raft-next" d={`M0 1l${size * 0.62} ${size}h${size * -1.24}z`} />
+  <path fill="var(--accent)" d={`M0 1l${size * 0.62} ${size}h${size * -1.24}z`} />
 )
 const SWATCHES = {
   plain: { fill: 'var(--panel)' },

@@ -68,9 +68,7 @@ export function Row(props: RowProps) {
     <g data-row={server.id}>
       {boxes.id && <Label text={name} box={boxes.id} anchor="start" size={19} weight={700} />}
       <Name words={roleWords(server)} term={server.term} box={boxes.name} font={layout.font} />
-      <g opacity={server.status === 'down' ? 0.6 : undefined}>
-        <Entries {...{ server, view, columns, isFast }} box={boxes.cells} />
-      </g>
+      <Entries {...{ server, view, columns, isFast }} box={boxes.cells} />
       <Markers {...{ server, progress, boxes, columns }} />
       <StagePart name="checks" usually={!isFast}>
         <Check {...props} cellsOf={cellsOf} />

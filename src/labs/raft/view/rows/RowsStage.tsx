@@ -12,6 +12,7 @@ import {
   Portrait,
   Scene,
   StagePart,
+  Stroke,
   Tag,
   useLayout,
   useMarkedFaults,
@@ -100,14 +101,12 @@ function Bands({ view, layout, columns }: Parts & { columns: Columns }) {
   return view.servers.map(({ id, role, hue, lastIndex }) => {
     const { band, cells = layout.ruler } = layout.rows.get(id) ?? {}
     const slots = range(Math.max(columns.first, lastIndex + 1), columns.last + 1)
+    const dots = slots.map((index) => `M${xOf(columns, index)} ${middleOf(cells).y}h0`)
     const tint = `color-mix(in srgb, ${hueSoft(hue)} 45%, var(--panel))`
     return (
       <g key={id}>
         <rect {...band} rx={12} style={{ fill: role === 'leader' ? tint : 'var(--panel)' }} />
-        <path
-          className="raft-slots"
-          d={slots.map((index) => `M${xOf(columns, index)} ${cells.y + cells.height / 2}h0`).join('')}
-        />
+        <Stroke d={dots.join('')} width={4} color="var(--line-strong)" />
       </g>
     )
   })

@@ -35,6 +35,7 @@ const toned =
 const good = toned('var(--ok)')
 const bad = toned('var(--bad)')
 const waiting = toned('var(--warn)')
+const dim = toned('var(--dim)')
 
 /** By the name of the picture's part. The first that is shown takes the place, and `counts` follows `decisions`. */
 export const REMARKS = {
@@ -50,7 +51,7 @@ export const REMARKS = {
     const votes = `${plural(voters.length, 'vote')}: ${voters.map(({ id }) => who(id)).join(', ')}`
     const canWin = 2 * voters.length > servers.length
     const head = canWin ? '✓ Can win' : '✕ Cannot win'
-    return (canWin ? good : toned('var(--dim)'))([head, votes], `${head}, ${votes}`)
+    return (canWin ? good : dim)([head, votes], `${head}, ${votes}`)
   },
   held({ id, decided }, _view, { flights }) {
     const [flight] = flights.filter(({ to, held }) => held && to === id).toSorted((a, b) => a.sentAt - b.sentAt)
@@ -87,7 +88,7 @@ const loadOf = ({ entries, prevLogIndex }: { entries: number; prevLogIndex: numb
   entries === 0 ? 'no entries' : entriesText(prevLogIndex + 1, prevLogIndex + entries)
 
 function ofData({ store, status }: ServerView, details: readonly string[]): Remark {
-  if (status === 'down') return toned('var(--dim)')(['Memory erased', 'the log is on disk'])
+  if (status === 'down') return dim(['Memory erased', 'the log is on disk'])
   const data = valuesText(store) || 'empty'
   const lines = [`Data: ${data}`, ...details]
   return { ...plain(lines, lines.join(' · ')), data }
@@ -158,8 +159,8 @@ function ofIncoming(server: ServerView, world: WorldView, hasCommit: boolean): R
 
 function ofCut({ id, status }: ServerView, { leader }: RaftView, world: WorldView): Remark | null {
   if (leader === null || status === 'down') return null
-  if (isCut(world, leader, id)) return toned('var(--dim)')([`Cannot hear ${who(leader)}`])
-  return isCut(world, id, leader) ? toned('var(--dim)')([`Cannot answer ${who(leader)}`]) : null
+  if (isCut(world, leader, id)) return dim([`Cannot hear ${who(leader)}`])
+  return isCut(world, id, leader) ? dim([`Cannot answer ${who(leader)}`]) : null
 }
 
 function ofDecision(server: ServerView, decided: DecidedView): Remark | null {

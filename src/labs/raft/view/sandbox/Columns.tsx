@@ -8,6 +8,7 @@ import {
   memoByValue,
   onDemand,
   type Point,
+  Stroke,
   useInputs,
   useRemarks,
   useShows,
@@ -78,11 +79,7 @@ export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & {
           >
             <Sheet {...{ top, bands, grid }} tear={torn?.y} hasEarlier={(first?.from ?? 1) > 1} />
             <Log {...{ view, layout, server, rows, grid, hasTerms, notes }} />
-            {explains && (
-              <g transform={`translate(0 ${bands.logs.y})`}>
-                <Refusal {...{ view, server, rows, grid }} />
-              </g>
-            )}
+            {explains && <Refusal {...{ view, server, rows, grid }} top={bands.logs.y} />}
           </g>
         ))}
       </Marks>
@@ -149,10 +146,8 @@ const Sheet = memoByValue(function Sheet(props: {
     <>
       <path className="raft-shade" d={d} transform="translate(3 2)" />
       <path className="raft-paper" d={d} />
-      {hasEarlier && <path className="raft-earlier" d={`M-8 ${bands.logs.y - 4}h17`} />}
-      {tear !== undefined && (
-        <path className="raft-tear" d={`M${-grid.step / 2} ${bands.logs.y + tear}h${grid.step}`} />
-      )}
+      {hasEarlier && <Stroke d={`M-8 ${bands.logs.y - 4}h17`} width={3.5} dash="0 8" />}
+      {tear !== undefined && <Stroke d={`M${-grid.step / 2} ${bands.logs.y + tear}h${grid.step}`} dash="1 6" />}
     </>
   )
 })

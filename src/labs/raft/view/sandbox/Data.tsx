@@ -63,14 +63,18 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
   return (
     <>
       <g
-        className="raft-data"
         role="img"
         aria-label={`${who(id)}’s data: ${label}`}
         data-stage-part="applied"
         data-data={id}
         data-lag={lag ?? undefined}
       >
-        <rect {...box} />
+        <rect
+          {...box}
+          fill="var(--panel)"
+          stroke={lag ? 'var(--notice)' : 'var(--line-strong)'}
+          strokeWidth={lag ? 2 : 1.25}
+        />
         {lines.length === 0 && (
           <Label
             className="note"

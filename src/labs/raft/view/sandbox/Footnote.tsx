@@ -15,7 +15,7 @@ export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note:
     ? [`${note.head[0]} erased`, `${note.head.at(-1)} erased`, 'erased', `✗${note.head.at(-1)}`, '']
     : [`${first}${note.votes ? ',' : ''} ${second}`, ...note.head.slice(1)]
   return (
-    <g className={isErased ? 'raft-dropped' : undefined} style={{ color }}>
+    <g className={isErased ? 'raft-dropped' : undefined}>
       <Label
         className={isErased && !isLow ? 'raft-struck' : undefined}
         text={isLow ? oneLine : note.head}
@@ -23,9 +23,11 @@ export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note:
         size={size}
         width={isErased ? paper - 6 : paper}
         weight={700}
-        color="currentColor"
+        color={color}
       />
-      {!isLow && <Label text={note.line} y={head + font * 1.3} size={font} width={paper} />}
+      {!isLow && (
+        <Label text={note.line} y={head + font * 1.3} size={font} width={paper} color={isErased ? color : undefined} />
+      )}
     </g>
   )
 })

@@ -3,6 +3,12 @@ import { whoAll } from '../../../../kit/index.ts'
 import { Label, fitName } from '../../../../ui/index.ts'
 import type { NamedVotes } from '../../view-model/ballots.ts'
 
+const SLOTS = {
+  granted: { fill: 'currentColor', stroke: 'currentColor' },
+  coming: { fill: 'var(--panel)', stroke: 'currentColor' },
+  open: { fill: 'var(--panel)', fillOpacity: 0.5, stroke: 'var(--dim)', strokeDasharray: '2 3' },
+}
+
 /** A slot for each vote that a candidate needs. A vote is named and filled, or outlined while it is on its way. */
 export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: number; width: number; color: string }) {
   const { granted, coming, needed } = votes
@@ -11,25 +17,25 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
   const pitch = Math.min(28, (width - 5) / count)
   const label = `Votes: ${whoAll(granted).join(', ') || 'none'}${coming[0] ? `. On the way: ${whoAll(coming).join(', ')}` : ''}`
   return (
-    <g className="raft-voters" role="img" aria-label={label} style={{ color }}>
+    <g role="img" aria-label={label} style={{ color }}>
       {range(count).map((i) => {
-        const [name = '', isGranted] = [names[i], i < granted.length]
+        const name = names[i] ?? ''
+        const vote = i < granted.length ? 'granted' : name ? 'coming' : 'open'
         const short = fitName(name, pitch - 4, 13)
+        const text =
+          pitch >= (short.length > 1 ? 21.5 : 11) ? short : pitch >= 11 && short === name ? name.slice(1) : ''
         return (
-          <g
-            key={i}
-            data-vote={isGranted ? 'granted' : name ? 'coming' : 'open'}
-            transform={`translate(${(i - (count - 1) / 2) * pitch} ${y})`}
-          >
-            <rect x={1.25 - pitch / 2} y={-8} width={pitch - 2.5} height={17} rx={6} />
-            <Label
-              text={
-                pitch >= (short.length > 1 ? 21.5 : 11) ? short : pitch >= 11 && short === name ? name.slice(1) : ''
-              }
-              size={13}
-              weight={660}
-              color={isGranted ? 'var(--on-strong)' : color}
+          <g key={i} data-vote={vote} transform={`translate(${(i - (count - 1) / 2) * pitch} ${y})`}>
+            <rect
+              x={1.25 - pitch / 2}
+              y={-8}
+              width={pitch - 2.5}
+              height={17}
+              rx={6}
+              strokeWidth={1.25}
+              {...SLOTS[vote]}
             />
+            <Label text={text} size={13} weight={660} color={vote === 'granted' ? 'var(--on-strong)' : color} />
           </g>
         )
       })}

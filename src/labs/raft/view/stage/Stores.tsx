@@ -45,6 +45,9 @@ export function Stores({ servers, slots, boxAt }: Props) {
   })
 }
 
+const NEWEST = { fill: 'var(--grey-soft)' }
+const OLD = { fill: 'var(--panel)', stroke: 'var(--notice)', strokeDasharray: '4 3' }
+
 type PairProps = Record<'value' | 'newest', string | undefined> & { name: string; box: Box }
 
 const Pair = memoByValue(function Pair({ name, value, newest, box }: PairProps) {
@@ -53,9 +56,9 @@ const Pair = memoByValue(function Pair({ name, value, newest, box }: PairProps) 
   const { x, y } = middleOf(box)
   const look = { x, width: box.width - 4, weight: 620, color: value === newest ? undefined : 'var(--notice)' }
   return (
-    <g className="raft-pair" role="img" data-old={value !== newest || undefined}>
+    <g role="img">
       <title>{value === newest ? text : `${text}, not the newest`}</title>
-      <rect {...inset(box, 2, 1)} rx={7} />
+      <rect {...inset(box, 2, 1)} rx={7} {...(value === newest ? NEWEST : OLD)} />
       {box.height < 28 || textWidth(text, 14) < look.width - 6 ? (
         <Label {...look} text={text} y={y} />
       ) : (

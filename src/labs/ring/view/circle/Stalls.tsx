@@ -114,7 +114,7 @@ function Around({ layout, view, focus, moves, isQuiet }: AroundProps) {
 /** The stalls take the room that the client and the moving keys do not need. */
 function layoutOf(room: Room, hasClients: boolean, isTall: boolean, processes: readonly Placed[]): StallsLayout {
   const market = marketIn(room)
-  const { area, stand, street, aside } = market
+  const { area, stand, street } = market
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const x = hasClients ? street.x : Math.min(street.x, 16)
   const height = area.height * (isTall ? 0.88 : 0.6)
@@ -126,7 +126,7 @@ function layoutOf(room: Room, hasClients: boolean, isTall: boolean, processes: r
     spots.set(id, { x: middleOf(box).x, y: box.y + box.height * 0.55 - robot / 2, r: robot / 2 })
   for (const { id, beside } of processes)
     if (beside !== null) spots.set(id, { x: stand.x, y: stand.y - stand.size / 2, r: stand.size / 3 })
-  return { ...market, stand: { ...stand, speech: aside }, spots, stalls, robot, horizon: height * 0.85 }
+  return { ...market, spots, stalls, robot, horizon: height * 0.85 }
 }
 
 function Stall({ box, color, remainder }: { box: Box; color: string; remainder: number }) {

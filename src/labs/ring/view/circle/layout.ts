@@ -10,8 +10,6 @@ export interface Market extends Layout {
   robot: number
   /** The part of `area` for the stalls. */
   street: Box
-  /** The client's words beside the stalls. Above the client, they would cover the first one. */
-  aside: Box
   settings: Point & { width: number; size: number }
   /** Whether the client and the board take turns in one place. */
   sharesBoard: boolean
@@ -35,7 +33,6 @@ function narrowMarket({ width, height }: Room): Grounds {
     board,
     stand: { x: 44, y: height - 30, size: 80, speech },
     street: { ...area, x: 4, width: width - 8 },
-    aside: speech,
     settings: { x: 6, y: 12, width: 110, size: 13 },
     sharesBoard: true,
   }
@@ -47,14 +44,14 @@ function wideMarket({ width, height }: Room): Grounds {
   const tall = Math.min(height - 40, 400)
   const board = { x: width - wide - 24, y: (height - tall) / 2, width: wide, height: tall }
   const size = clamp(height * 0.27, 70, 140)
-  const stand = { x: 84, y: height - 32, size, speech: { x: 12, y: height - size - 120, width: wide - 50, height: 74 } }
+  // Above the client, its words would cover the first stall.
+  const stand = { x: 84, y: height - 32, size, speech: { x: 132, y: height - 96, width: 170, height: 58 } }
   const from = (x: number) => ({ x, y: 0, width: board.x - 16 - x, height })
   return {
     area: from(0),
     board,
     stand,
     street: from(140),
-    aside: { x: stand.x + 48, y: height - 96, width: 170, height: 58 },
     settings: { x: 16, y: 24, width: 260, size: 17 },
     sharesBoard: false,
   }

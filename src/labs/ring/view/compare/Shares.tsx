@@ -7,6 +7,7 @@ import type { Outcome } from './store.ts'
 import { grouped, percent } from './words.ts'
 
 const ROW = 34
+const RIM = { stroke: 'var(--panel)', strokeWidth: 0.75 }
 const EDGE = { left: 8, right: 12, top: 4, bottom: 20 }
 
 /** Each server's load against its ideal: a dot for a server, a row for a rule, a band for what theory expects. */
@@ -32,7 +33,7 @@ export function Shares({ outcome: { request, results } }: { outcome: Outcome }) 
           >
             {({ x }) => (
               <>
-                <path className="compare-ideal" d={`M${x(1)} ${EDGE.top}V${height - EDGE.bottom}`} />
+                <path d={`M${x(1)} ${EDGE.top}V${height - EDGE.bottom}`} stroke="var(--ink)" strokeDasharray="3 3" />
                 {results.map((result, i) => (
                   <g key={result.kind} transform={`translate(0 ${EDGE.top + ROW * i})`}>
                     <Strip result={result} names={names} x={x} />
@@ -52,19 +53,19 @@ function Strip({ result, names, x }: { result: Compared; names: readonly string[
   const left = x(Math.max(0, 1 - (sigma ?? 0)))
   const right = x(1 + (sigma ?? 0))
   return (
-    <>
-      <text className="compare-label" x={EDGE.left} y={11}>
+    <g fill="var(--accent)">
+      <text x={EDGE.left} y={11} style={{ fill: 'var(--ink)', fontSize: 'var(--font-s)' }}>
         {KINDS[kind].label}
       </text>
-      {sigma !== null && <rect className="compare-band" x={left} y={15} width={right - left} height={16} rx={3} />}
+      {sigma !== null && <rect x={left} y={15} width={right - left} height={16} rx={3} opacity={0.16} />}
       {loads.map((load, i) => (
-        <circle key={names[i]} className="compare-dot" cx={x(load / (ideal[i] as number))} cy={23} r={3.2}>
+        <circle key={names[i]} cx={x(load / (ideal[i] as number))} cy={23} r={3.2} {...RIM}>
           <title>
             {names[i]}: {grouped(load)} requests, ideal {grouped(Math.round(ideal[i] as number))}
           </title>
         </circle>
       ))}
-    </>
+    </g>
   )
 }
 

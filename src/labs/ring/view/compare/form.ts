@@ -46,18 +46,23 @@ export const OPENING: Form = {
 /** Parses the form into a request, or an error that names the invalid field. */
 export function readForm(form: Form): Result<CompareRequest> {
   if (form.kinds.length === 0) return fail('Rules: choose at least one')
-  const numbers = readNumbers(form)
-  if (!numbers.ok) return numbers
-  const { servers, tokens, slots, bound } = numbers.value
-  const weights = readWeights(form.weights, servers)
+  const servers = whole('Servers', form.servers, 1, 500)
+  if (!servers.ok) return servers
+  const tokens = whole('Tokens', form.tokens, 1, 1024)
+  if (!tokens.ok) return tokens
+  const slots = whole('Slots', form.slots, 2, 5_000_011)
+  if (!slots.ok) return slots
+  const bound = whole('Bound', form.bound, 101, 1000)
+  if (!bound.ok) return bound
+  const weights = readWeights(form.weights, servers.value)
   if (!weights.ok) return weights
   const keys = readKeys(form)
   if (!keys.ok) return keys
-  const named = Array.from({ length: servers }, (_, i): Server => {
+  const named = Array.from({ length: servers.value }, (_, i): Server => {
     const weight = weights.value[i]
     return weight === undefined ? { name: `n${i + 1}` } : { name: `n${i + 1}`, weight }
   })
-  const options = { tokens, hash: form.hash, seed: 0, c: bound / 100, slots }
+  const options = { tokens: tokens.value, hash: form.hash, seed: 0, c: bound.value / 100, slots: slots.value }
   return ok({ kinds: form.kinds, servers: named, keys: keys.value, options, leaves: form.leaves })
 }
 
@@ -67,24 +72,6 @@ export const keysOf = (text: string): string[] =>
     .split(/\r?\n/)
     .map((line) => line.trim())
     .filter((line) => line !== '')
-
-const FIELDS = {
-  servers: { label: 'Servers', least: 1, most: 500 },
-  tokens: { label: 'Tokens', least: 1, most: 1024 },
-  slots: { label: 'Slots', least: 2, most: 5_000_011 },
-  bound: { label: 'Bound', least: 101, most: 1000 },
-} as const
-
-function readNumbers(form: Form): Result<Record<keyof typeof FIELDS, number>> {
-  const read = { servers: 0, tokens: 0, slots: 0, bound: 0 }
-  for (const field of ['servers', 'tokens', 'slots', 'bound'] as const) {
-    const { label, least, most } = FIELDS[field]
-    const value = whole(label, form[field], least, most)
-    if (!value.ok) return value
-    read[field] = value.value
-  }
-  return ok(read)
-}
 
 function readWeights(text: string, servers: number): Result<number[]> {
   const words = text.split(hasDecimalCommas(text) ? /[\s;]+/ : /[\s,;]+/).filter((word) => word !== '')

@@ -8,6 +8,7 @@ import type { CopiesLayout } from './layout.ts'
 const CUT_LABEL = 25
 const NAMES = ['written', 'read'] as const
 const COLORS = { written: WRITE, read: READ }
+const FRAME = { rx: 20, fill: 'currentColor', fillOpacity: 0.07, stroke: 'currentColor', strokeWidth: 3.5 }
 
 /** A frame around each server that confirmed the write, and one around each that answered the read. */
 export function Bands({ layout, sets, world }: { layout: CopiesLayout; sets: Sets; world: WorldView }) {
@@ -37,7 +38,7 @@ export function Bands({ layout, sets, world }: { layout: CopiesLayout; sets: Set
       })}
       {NAMES.flatMap((name) =>
         boxes[name].map((box) => (
-          <rect key={`${name} ${box.x}`} className="ring-set" {...box} rx={20} style={{ color: COLORS[name] }} />
+          <rect key={`${name} ${box.x}`} className="ring-set" {...box} {...FRAME} color={COLORS[name]} />
         )),
       )}
       <Labels name="written" ids={written} boxes={boxes.written} {...{ isBrief, indent }} />

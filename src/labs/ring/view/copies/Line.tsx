@@ -1,6 +1,9 @@
 import { type Box, Label, Stroke, textWidth } from '../../../../ui/index.ts'
 import { Cup, isDrink } from './Cup.tsx'
 
+/** The card that lines stand on. */
+export const CARD = { fill: 'var(--panel)', stroke: 'var(--line-strong)', strokeWidth: 1.5 }
+
 export interface Entry {
   name: string
   value: string

@@ -7,7 +7,7 @@ import { conditionOf } from '../describe.ts'
 import { shardColor } from '../colours.ts'
 import { Robot } from '../stage/Robot.tsx'
 import { Clock, timeOfDay } from './Clock.tsx'
-import { type Entry, Line } from './Line.tsx'
+import { CARD, type Entry, Line } from './Line.tsx'
 import type { CopiesLayout } from './layout.ts'
 import { hasGap, ownVectorText, vectorOf, writeOf } from '../../view-model/vectors.ts'
 import type { Versioning } from '../stage/messages.ts'
@@ -26,6 +26,9 @@ interface ReplicaProps {
   since: 'repaired' | 'updated' | null
 }
 
+const LAGGING = { stroke: 'var(--notice)', strokeWidth: 2.5, strokeDasharray: '7 5' }
+const HINT = { fill: 'color-mix(in srgb, var(--violet) 14%, var(--panel))', stroke: 'var(--violet)', strokeWidth: 2.5 }
+
 /** A server over the card with its copy. */
 export function Replica({ server, layout, keys, versioning, now, isAsked, since, ...props }: ReplicaProps) {
   const view = useRoles(props.view)
@@ -40,6 +43,7 @@ export function Replica({ server, layout, keys, versioning, now, isAsked, since,
   const lag = isWriting || !showsLag ? null : (holdings.find((one) => one.lag !== null)?.lag ?? null)
   const lines = linesOf(holdings, useStamps(view, now !== null, versioning))
   const isHint = (first?.hints.length ?? 0) > 0
+  const paint = { ...CARD, ...(lag !== null && LAGGING), ...(isHint && !first?.isOwner && HINT) }
   const lift = (card.height + 4) / 2
   const box = { x: -card.width / 2, y: robot / 2 - lift + 4, ...card }
   const note = noteOf(view, server, first && { ...first, lag }, isAsked, since)
@@ -52,14 +56,7 @@ export function Replica({ server, layout, keys, versioning, now, isAsked, since,
   return (
     <Robot {...{ view, server, lift, color }} size={robot}>
       {now !== null && <Clock now={now} offset={server.clockError} {...dial} />}
-      <rect
-        className="ring-copy"
-        {...box}
-        rx={12}
-        data-lag={lag ?? undefined}
-        data-hint={(isHint && !first?.isOwner) || undefined}
-        data-empty={lines.length === 0 || undefined}
-      />
+      <rect {...box} {...paint} rx={12} fillOpacity={lines.length === 0 ? 0.45 : 1} />
       {lines.length === 0 && first?.isOwner !== false && (
         <Label text={['no copy', '–']} box={inset(box, 4)} color="var(--dim)" />
       )}

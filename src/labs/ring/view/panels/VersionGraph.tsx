@@ -10,6 +10,8 @@ import { ownVectorText, writeOf } from '../../view-model/vectors.ts'
 const WIDTH = 156
 const STEP = 180
 const ROW = 56
+const NEWEST = { fill: 'color-mix(in srgb, var(--ok) 16%, var(--panel))', stroke: 'var(--ok)' }
+const SUPERSEDED = { fill: 'var(--panel)', stroke: 'var(--bad)', strokeDasharray: '4 3' }
 
 /** The versions of one key as a small graph, and below it what each replica holds, with its version vector. */
 export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyView }) {
@@ -66,8 +68,8 @@ function spotsOf(nodes: readonly VersionNode[]): Map<string, Point> {
 }
 
 const Node = ({ node: { value, after, dot }, label, at }: { node: VersionNode; label: string; at: Point }) => (
-  <g className="drawing version" transform={`translate(${at.x} ${at.y})`} data-old={after.length > 0 || undefined}>
-    <rect width={WIDTH} height={44} rx={5} />
+  <g className="drawing" transform={`translate(${at.x} ${at.y})`}>
+    <rect width={WIDTH} height={44} rx={5} strokeWidth={1.4} {...(after.length > 0 ? SUPERSEDED : NEWEST)} />
     <Label text={value ?? '† deleted'} x={8} y={13} anchor="start" width={WIDTH - 16} weight={700} />
     <Label text={[label, `dot ${dot}`]} x={8} y={32} anchor="start" width={WIDTH - 12} size={14} />
   </g>

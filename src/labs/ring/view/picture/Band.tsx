@@ -36,14 +36,14 @@ export const Band = memo(
         {groups(moved, ({ owner }) => owner).map(([owner, parts]) => (
           <path key={owner} d={parts.map(glow).join('')} fill={ownerColor(owner)} opacity={isPlain ? 0.3 : 1} />
         ))}
-        <g className="ring-band" data-fine={circle.at.length > MAX_HANDLES || undefined}>
+        <g className="ring-band" stroke={circle.at.length > MAX_HANDLES ? 'none' : 'var(--panel)'}>
           {groups(slices(circle), ({ owner }) => owner).map(([owner, parts]) => {
             const id = view.servers[owner]?.id
-            const data = { 'data-owner': id, 'data-faint': (lit && lit !== id) || undefined }
-            return <path key={owner} d={outline(parts)} fill={ownerColor(owner)} {...data} />
+            const opacity = lit && lit !== id ? 0.4 : 1
+            return <path key={owner} data-owner={id} d={outline(parts)} fill={ownerColor(owner)} opacity={opacity} />
           })}
         </g>
-        <g className="ring-coming">
+        <g className="ring-coming" fill="none" stroke="var(--ink)" strokeWidth={2} strokeDasharray="5 4">
           {pending.length > 0 && circle.at.length <= MAX_HANDLES && <path d={outline(pending)} />}
         </g>
         {hasHandles &&

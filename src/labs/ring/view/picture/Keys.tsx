@@ -7,9 +7,10 @@ import {
   pathThrough,
   type Point,
   polar,
+  type Route,
   Stroke,
 } from '../../../../ui/index.ts'
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
 import { isLost } from '../../view-model/standing.ts'
 import { hasNoRunningOwner } from '../../view-model/table/cells.ts'
@@ -76,7 +77,8 @@ export function platePlace({ layout: { sectors, cracks, plate, keyOrbit }, subje
 export const OtherKeys = ({ layout: { centre, radius, band }, subject: { keys, chosen } }: Drawn) =>
   keys.map(({ key, place }) => {
     const { x, y } = polar(centre, angleOf(place), radius)
-    return key !== chosen?.key && <circle key={key} className="ring-dot" cx={x} cy={y} r={Math.min(4, band / 4)} />
+    const r = Math.min(4, band / 4)
+    return key !== chosen?.key && <circle key={key} cx={x} cy={y} r={r} fill="var(--panel)" pointerEvents="none" />
   })
 
 const usePlates = (keys: string, orbit: number, size: number) =>
@@ -108,14 +110,12 @@ export function Walk({ layout, subject }: Drawn) {
   const length = Math.max(...subject.seats.map(reach)) - placesIn(isInside ? 13 : robot * 0.62, r)
   const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), r)
   return (
-    <g className="ring-walk" aria-hidden="true">
-      {length > CIRCLE / 70 && <Arrow route={route} width={2} color="var(--ink)" dashed />}
-      <circle cx={route(0).x} cy={route(0).y} r={3.5} />
+    <Way route={route} hasArrow={length > CIRCLE / 70}>
       {isInside &&
         [...new Set(chosen.owners)].map((id, i) => (
           <Stop key={id} rank={i + 1} at={towards(id, r)} to={towards(id, radius - robot / 2)} />
         ))}
-    </g>
+    </Way>
   )
 }
 
@@ -125,18 +125,21 @@ function Clockwise({ layout: { centre, clearing }, subject: { chosen, view, circ
   const last = endOfWalk(chosen, view.circle ?? circle, view)
   const length = Math.max(ahead(chosen.place, last), CIRCLE / 16)
   const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), clearing - 8)
-  return (
-    <g className="ring-walk" aria-hidden="true">
-      <Arrow route={route} width={2} color="var(--ink)" dashed />
-      <circle cx={route(0).x} cy={route(0).y} r={3.5} />
-    </g>
-  )
+  return <Way route={route} hasArrow />
 }
+
+const Way = ({ route, hasArrow, children }: { route: Route; hasArrow: boolean; children?: ReactNode }) => (
+  <g className="ring-walk" fill="var(--ink)" aria-hidden="true">
+    {hasArrow && <Arrow route={route} color="var(--ink)" dashed />}
+    <circle cx={route(0).x} cy={route(0).y} r={3.5} />
+    {children}
+  </g>
+)
 
 const Stop = memoByValue(function Stop({ rank, at, to }: { rank: number; at: Point; to: Point }) {
   return (
     <>
-      <line x1={at.x} y1={at.y} x2={to.x} y2={to.y} />
+      <line x1={at.x} y1={at.y} x2={to.x} y2={to.y} stroke="var(--ink)" strokeWidth={1.5} />
       <circle cx={at.x} cy={at.y} r={11} />
       <Label text={`${rank}`} {...at} size={14} weight={700} color="var(--panel)" />
     </>

@@ -83,7 +83,7 @@ const Stacks = memo(function Stacks({ layout, stacks, name }: StacksProps) {
     }
     return (
       <g key={`${id} ${box.x} ${box.y}`} className="ring-cards" data-cards={id}>
-        <path d={pathThrough([spot, nearest])} />
+        <path d={pathThrough([spot, nearest])} stroke="var(--line-strong)" strokeWidth={1.5} />
         {lines.map(({ kind, text, width, fruit, isDown }, i) => (
           <g
             key={`${kind} ${text}`}

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../../kit/index.ts'
 import { type Box, inset, Label } from '../../../../ui/index.ts'
 import { copyOf, valuesText } from '../../view-model/standing.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { Line } from '../copies/Line.tsx'
+import { CARD, Line } from '../copies/Line.tsx'
 import { READ } from '../stage/messages.ts'
 
 /** What a server stores, as a stack of cards. Those that the latest search has found are framed. */
@@ -17,7 +17,7 @@ export function Records({ view, id, box }: { view: RingLabView; id: ProcessId; b
     const card = { x: -box.width / 2, y: 0, width: box.width, height: height - 4 }
     return (
       <g key={key.key} transform={`translate(${box.x + box.width / 2} ${box.y + box.height - (i + 1) * height})`}>
-        <rect className="ring-copy" {...card} rx={9} style={isFound ? { stroke: READ, strokeWidth: 4 } : undefined} />
+        <rect {...card} rx={9} {...CARD} {...(isFound && { stroke: READ, strokeWidth: 4 })} />
         {box.width > 130 ? (
           <Line box={{ ...card, y: 4, height: height - 12 }} name={key.key} value={value} />
         ) : (

@@ -1,5 +1,5 @@
 import type { WorldView } from '../../../../kit/index.ts'
-import { type SiteLayout, Tag, textWidth } from '../../../../ui/index.ts'
+import { type Point, type SiteLayout, Tag, textWidth } from '../../../../ui/index.ts'
 import { countedBy } from '../../view-model/sides.ts'
 import type { Subject } from '../picture/subject.ts'
 
@@ -24,16 +24,9 @@ export function Counts({ subject, layout, world }: { subject: Subject; layout: S
     const x = land.x + (land.width + textWidth(name, detail.title, 700)) / 2 + 10
     const room = land.x + land.width - x - 8
     return (
-      <g key={site} className="ring-counts" role="img" aria-label={`Answers: ${name} ${words[0]}`}>
+      <g key={site} pointerEvents="none" role="img" aria-label={`Answers: ${name} ${words[0]}`}>
         {[...got, ...awaited].map((one) => (
-          <g
-            key={one.id}
-            data-counts={got.includes(one)}
-            transform={`translate(${one.x - detail.size * 0.42} ${one.y - detail.size * 0.3}) scale(${Math.min(1.1, 0.45 + detail.size / 160)})`}
-          >
-            <circle r={11} />
-            {got.includes(one) && <path d="M-5 0l4 4 6-8" />}
-          </g>
+          <Answer key={one.id} server={one} size={detail.size} counts={got.includes(one)} />
         ))}
         {room >= 68 && (
           <Tag
@@ -50,4 +43,17 @@ export function Counts({ subject, layout, world }: { subject: Subject; layout: S
       </g>
     )
   })
+}
+
+const COUNTED = { fill: 'var(--ok)', stroke: 'var(--panel)' }
+const AWAITED = { fill: 'var(--panel)', stroke: 'var(--dim)', strokeDasharray: '3 4' }
+
+function Answer({ server: { x, y }, size, counts }: { server: Point; size: number; counts: boolean }) {
+  const place = `translate(${x - size * 0.42} ${y - size * 0.3}) scale(${Math.min(1.1, 0.45 + size / 160)})`
+  return (
+    <g data-counts={counts} transform={place} strokeWidth={2} strokeLinecap="round" {...(counts ? COUNTED : AWAITED)}>
+      <circle r={11} />
+      {counts && <path d="M-5 0l4 4 6-8" />}
+    </g>
+  )
 }

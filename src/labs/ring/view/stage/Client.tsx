@@ -39,9 +39,11 @@ export function BoxedBubble(props: { box: Box; from: Point; words: Words }) {
         : `M${from.x - 8} ${from.y < y ? y + 1 : y + height - 1}l8 ${from.y < y ? -9 : 9} 8 ${from.y < y ? 9 : -9}`
   const line = { x: x + width / 2, width: width - 12 }
   return (
-    <g className="ring-speech" style={{ stroke: color }} {...why(subject)}>
-      <rect {...box} rx={height < 30 ? 7 : 14} />
-      <path d={tail} />
+    <g className="ring-speech" {...why(subject)}>
+      <g fill="var(--panel)" stroke={color} strokeWidth={2} strokeLinejoin="round">
+        <rect {...box} rx={height < 30 ? 7 : 14} />
+        <path d={tail} />
+      </g>
       <Label
         {...line}
         text={took && !text ? [...titles.map((one) => `${one} ${took}`), ...titles] : titles}

@@ -25,6 +25,7 @@ interface RobotProps {
 export const NAMED = 34
 
 const ENVELOPE = 'M0 0h22v15h-22zm22 0l-11 9 -11 -9'
+const HINT = { fill: 'var(--panel)', stroke: 'var(--violet)', strokeWidth: 2, strokeLinejoin: 'round' } as const
 
 /** A server in any of the pictures. It holds an envelope while it keeps a hint, and is grey once it has left the ring. */
 export function Robot(props: RobotProps) {
@@ -51,9 +52,7 @@ export function Robot(props: RobotProps) {
           {...(size >= 80 && { fontSize: 20 })}
           crowned={view.layout === 'replicas' && id === view.servers[0]?.id}
         />
-        {server.hints.length > 0 && member !== 'left' && (
-          <path className="ring-hint" d={ENVELOPE} transform={envelope} />
-        )}
+        {server.hints.length > 0 && member !== 'left' && <path {...HINT} d={ENVELOPE} transform={envelope} />}
       </g>
       {children}
     </Server>

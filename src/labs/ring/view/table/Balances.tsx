@@ -14,6 +14,7 @@ const nameWidth = () => 34 + roomForNames(15)
 const LEAST_PITCH = 15
 
 const NOTE = 'Only each key’s first copy counts.'
+const GHOST = { fill: 'none', stroke: 'var(--ink)', strokeOpacity: 0.6, strokeDasharray: '3 2' }
 const BOLD = { weight: 700, anchor: 'start' } as const
 
 interface BalancesProps {
@@ -31,13 +32,9 @@ export const Balances = memoByValue(function Balances({ box, balances, hasCopies
   const unit = (box.width - nameWidth() - NUMBERS) / longest
   const height = (box.height - (hasNote ? 18 : 0)) / shown.length
   return (
-    <g className="ring-balances" aria-hidden="true">
+    <g aria-hidden="true">
       {shown.map((balance, i) => (
-        <g
-          key={balance.tokens}
-          data-compared={i > 0 || undefined}
-          transform={`translate(${box.x} ${box.y + i * height})`}
-        >
+        <g key={balance.tokens} transform={`translate(${box.x} ${box.y + i * height})`}>
           <Bars {...{ balance, unit, height }} width={box.width} index={i} />
         </g>
       ))}
@@ -67,7 +64,7 @@ function Bars(props: { balance: Balance; index: number; unit: number; width: num
       <Label text={note} x={width} y={14} size={14} anchor="end" {...noteLook} />
       {members.map((load, i) => (
         <g key={load.id} transform={`translate(${nameWidth()} ${TITLE + pitch * (i + 0.5)})`}>
-          <Bar {...{ load, unit, hasText }} height={pitch * 0.8} />
+          <Bar {...{ load, unit, hasText }} height={pitch * 0.8} isCompared={index > 0} />
           {hasText && !moves && (
             <Label text={percent(load.share)} x={width - nameWidth()} size={14} anchor="end" color="var(--dim)" />
           )}
@@ -78,7 +75,8 @@ function Bars(props: { balance: Balance; index: number; unit: number; width: num
 }
 
 /** The keys that it kept, those that it took in their former owners' colours, and an outline for those that it gave. */
-function Bar({ load, unit, height, hasText }: { load: Load; unit: number; height: number; hasText: boolean }) {
+function Bar(props: { load: Load; unit: number; height: number; hasText: boolean; isCompared: boolean }) {
+  const { load, unit, height, hasText, isCompared } = props
   const { id, index, keys, took, gave } = load
   const parts = [{ from: index, keys: keys - takenBy(load) }, ...took]
   const span = (start: number, count: number) => ({
@@ -99,13 +97,11 @@ function Bar({ load, unit, height, hasText }: { load: Load; unit: number; height
   return (
     <>
       {parts.map(({ from, keys: count }, i) => {
-        const box = span(
-          sum(parts.slice(0, i), (one) => one.keys),
-          count,
-        )
-        return count > 0 && <rect key={from} data-kept={i === 0 || undefined} {...box} fill={ownerColor(from)} />
+        const before = sum(parts.slice(0, i), (one) => one.keys)
+        const opacity = isCompared && i === 0 ? 0.55 : 1
+        return count > 0 && <rect key={from} {...span(before, count)} fill={ownerColor(from)} opacity={opacity} />
       })}
-      {gave > 0 && <rect className="ring-ghost" {...span(keys, gave)} />}
+      {gave > 0 && <rect {...GHOST} {...span(keys, gave)} />}
       {hasText && (
         <>
           <Label text={fitName(id, nameWidth() - 4, 15)} x={-nameWidth()} {...BOLD} />

@@ -50,25 +50,25 @@ export function RecordCard({ layout, subject, hasTabs }: Drawn & { hasTabs: bool
 }
 
 const OPEN = { weight: 700, color: 'var(--ink)' }
+const RAISED = { fill: 'var(--panel)', stroke: 'var(--line-strong)' }
 const CLOSED = { weight: 560, color: 'var(--dim)' }
 
 function Tabs({ box: { x, y, height }, open }: { box: Box; open: string }) {
   const width = 146
   return (
     <Marks label="What the card shows" ids={Object.keys(TITLES)} transform={`translate(${x - 3} ${y})`}>
-      <rect className="ring-tabs" width={2 * width} height={height} rx={11} />
+      <rect width={2 * width} height={height} rx={11} fill="var(--ink)" fillOpacity={0.06} />
       {Object.entries(TITLES).map(([id, title], i) => (
         <Mark
           key={id}
           id={id}
           label={title}
-          className="ring-tab"
           at={{ x: i * width, y: 0 }}
           selected={id === open}
           onPress={() => setInputs({ record: id })}
         >
           <path d={`M0 -6h${width}v${height + 10}H0z`} fill="transparent" />
-          {id === open && <rect x={2} y={2} width={width - 4} height={height - 4} rx={9} />}
+          {id === open && <rect x={2} y={2} width={width - 4} height={height - 4} rx={9} {...RAISED} />}
           <Label text={title} x={width / 2} y={height / 2} {...(id === open ? OPEN : CLOSED)} />
         </Mark>
       ))}

@@ -1,4 +1,4 @@
-import { fitText, Label, memoByValue, SideSign, Tag, roomForNames, useWhy } from '../../../../ui/index.ts'
+import { fitText, Label, memoByValue, roomForNames, SideSign, Stroke, Tag, useWhy } from '../../../../ui/index.ts'
 import type { Cell, CellKind } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { Produce } from '../circle/Produce.tsx'
@@ -31,7 +31,7 @@ export const Head = memoByValue(function Head({ grid, columns, y, bottom, isTall
     return (
       <g key={id} data-column={id}>
         {i > 0 && (sign === null || pitch >= 36) && side !== columns[i - 1]?.side && (
-          <path className="ring-table-cut" d={`M${x - pitch / 2} ${y}V${bottom}`} />
+          <Stroke d={`M${x - pitch / 2} ${y}V${bottom}`} color="var(--fault)" width={2.5} dash="2 7" />
         )}
         {pitch < 36 || more > 0 || pitch < 24 + roomForNames(14) ? (
           <>

@@ -95,6 +95,8 @@ function noteOn(rows: readonly Row[], grid: Columns, servers: number, view: Subj
   return [...(servers > grid.count ? [plural(servers - grid.count, 'more server')] : []), ...legend].join(' · ')
 }
 
+const CHEVRON = { fill: 'none', stroke: 'var(--ink)', strokeWidth: 2, strokeLinecap: 'round' } as const
+
 function Pager({ at, count, total, scroll }: { at: Point; count: number; total: number; scroll(rows: number): void }) {
   return (
     <>
@@ -104,13 +106,12 @@ function Pager({ at, count, total, scroll }: { at: Point; count: number; total: 
           key={way}
           id={`rows ${way}`}
           label={`Scroll the keys ${way < 0 ? 'up' : 'down'}`}
-          className="ring-pager"
           data={{ 'data-picture': 'none' }}
           at={{ x: at.x + 59 + way * 47, y: at.y }}
           onPress={() => scroll(way * count)}
         >
-          <circle r={12} />
-          <path d={`M-4 ${-2 * way}l4 ${4 * way} 4 ${-4 * way}`} />
+          <circle r={12} fill="var(--panel)" stroke="var(--line-strong)" />
+          <path {...CHEVRON} d={`M-4 ${-2 * way}l4 ${4 * way} 4 ${-4 * way}`} />
         </Mark>
       ))}
     </>

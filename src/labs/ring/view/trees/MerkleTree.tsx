@@ -17,7 +17,14 @@ interface TreeProps {
 }
 
 const FAN_OUT = 4
-const SIGNS = { same: '=', differs: '≠', open: '', skipped: '' }
+const STATES = {
+  same: { sign: '=', color: 'var(--ok)', tint: 16 },
+  differs: { sign: '≠', color: 'var(--orange)', tint: 38 },
+  open: { sign: '', color: 'var(--line-strong)', tint: 0 },
+  skipped: { sign: '', color: 'var(--line-strong)', tint: 0 },
+}
+type State = keyof typeof STATES
+const FADED = { strokeOpacity: 0.6, fillOpacity: 0.35 }
 
 /** The leaves in which either server has a key. Empty branches are not drawn. */
 export const leavesOf = ({ nodes: { a, b } }: TreesView) =>
@@ -32,16 +39,21 @@ export function levelsCompared({ underWay, differ }: TreesView): number {
 }
 
 /** A node is `skipped` below a hash that both servers have, and `open` until it is compared. */
-function stateOf({ trees: { differ }, compared }: TreeProps, depth: number, index: number): keyof typeof SIGNS {
+function stateOf({ trees: { differ }, compared }: TreeProps, depth: number, index: number): State {
   const above = Math.min(depth, compared) - 1
   if (above >= 0 && differ[above]?.[Math.floor(index / FAN_OUT ** (depth - above))] === false) return 'skipped'
   if (depth >= compared) return 'open'
   return differ[depth]?.[index] === true ? 'differs' : 'same'
 }
 
-const branch = (child: Point, parent: Point, gap: number): string => {
+function Branch({ child, parent, gap, state }: { child: Point; parent: Point; gap: number; state: State }) {
   const middle = (child.y + parent.y) / 2
-  return `M${child.x} ${child.y - gap}C${child.x} ${middle} ${parent.x} ${middle} ${parent.x} ${parent.y + gap}`
+  const d = `M${child.x} ${child.y - gap}C${child.x} ${middle} ${parent.x} ${middle} ${parent.x} ${parent.y + gap}`
+  const look = {
+    stroke: state === 'open' ? 'var(--scene-wood)' : STATES[state].color,
+    ...(state === 'skipped' && FADED),
+  }
+  return <path d={d} fill="none" strokeWidth={state === 'differs' ? 5 : 3} {...look} />
 }
 
 /** One server's tree, with the first digits of each hash. */
@@ -53,7 +65,7 @@ export function MerkleTree(props: TreeProps) {
   const hasBranches = useShows('branches')
   const isSearch = useShows('write-buttons', false) && !hasHashes
   const hasDifferences = useShows('differences', false)
-  const stateAt = (depth: number, index: number): keyof typeof SIGNS => {
+  const stateAt = (depth: number, index: number): State => {
     const differs = trees.differ[depth]?.[index] === true
     if (isSearch && props.uncovered?.includes(`${depth} ${index}`)) return differs ? 'differs' : 'same'
     if (hasDifferences) return differs ? 'differs' : 'open'
@@ -77,10 +89,12 @@ export function MerkleTree(props: TreeProps) {
     }))
   })
   return (
-    <g className="ring-merkle">
+    <g>
       {levels.flat().map(({ x, y, depth, index, state }) => {
         const parent = levels[depth - 1]?.find((one) => one.index === Math.floor(index / FAN_OUT))
-        return parent && <path key={`${depth} ${index}`} data-state={state} d={branch({ x, y }, parent, height / 2)} />
+        return (
+          parent && <Branch key={`${depth} ${index}`} child={{ x, y }} parent={parent} gap={height / 2} state={state} />
+        )
       })}
       {levels.flatMap((level) =>
         level.map(({ x, y, depth, index, ...hash }, i) => {
@@ -103,17 +117,26 @@ export function MerkleTree(props: TreeProps) {
   )
 }
 
-type HashProps = Size & { digits: string; state: keyof typeof SIGNS; root: number | null }
+type HashProps = Size & { digits: string; state: State; root: number | null }
 
 function Hash({ width, height, digits, state, root }: HashProps) {
   const anchor = root === -1 ? 'end' : 'start'
-  const isShown = useShows('hashes') || SIGNS[state] !== ''
+  const { sign, color, tint } = STATES[state]
+  const isShown = useShows('hashes') || sign !== ''
+  const paint = { fill: `color-mix(in srgb, ${color} ${tint}%, var(--panel))`, stroke: color, strokeWidth: 1.5 }
   return (
     <g data-state={state}>
-      <rect x={-width / 2} y={-height / 2} {...{ width, height }} rx={7} />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        {...{ width, height }}
+        rx={7}
+        {...paint}
+        {...(state === 'skipped' && FADED)}
+      />
       {root !== null && <Label text="root" x={root * (width / 2 + 8)} anchor={anchor} size={17} color="var(--dim)" />}
       <Label
-        text={isShown ? [`${SIGNS[state]} ${digits}`.trim(), digits, SIGNS[state], ''] : ['?', '']}
+        text={isShown ? [`${sign} ${digits}`.trim(), digits, sign, ''] : ['?', '']}
         width={width - 2}
         size={height > 30 ? 19 : 14}
         weight={700}
