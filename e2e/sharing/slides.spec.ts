@@ -33,7 +33,7 @@ test('a lesson of my own becomes slides with notes and links, and its question s
   const part = page.getByRole('region', { name: 'For a talk' })
   await part.getByLabel('Slides open live at').fill('example.edu')
   await part.getByRole('button', { name: 'PowerPoint' }).click()
-  await expect(part).toContainText('expected the address of Netsplit’s page')
+  await expect(part).toContainText('Expected the address of Netsplit’s page')
   await part.getByLabel('Slides open live at').fill('https://example.edu/lab/')
   const coming = page.waitForEvent('download')
   await part.getByRole('button', { name: 'PowerPoint' }).click()
