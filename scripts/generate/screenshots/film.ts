@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import type { Browser, Locator, Page } from '@playwright/test'
+import { pairs } from 'd3'
 import { build, type Rolldown } from 'vite'
 import { open } from '../../../bench/page/browser.ts'
 import type { gifEncoder } from '../../../src/app/share/video/gif.ts'
@@ -9,6 +10,8 @@ const VIEWPORT = { width: 1280, height: 720 }
 const SIZE = { width: 1024, height: 576 }
 const FPS = 6
 const READING_SECONDS = 3
+const SLIDE_SECONDS = 2
+const SETTLE_MS = 1_000
 const LONGEST_WAIT_SECONDS = 60
 const POINTER = '<path d="M2 2v22l6-6 4 9 4-2-4-8h8z" fill="#111" stroke="#fff" stroke-width="2"/>'
 
@@ -20,24 +23,28 @@ type Step =
   /** A click that starts work in real time, or words to type, and a selector of the result. */
   | { click: string; until: string }
   | { type: string; until: string }
+  /** A selector of a handle, and the distances from its place to drag it to, in pixels. */
+  | { drag: string; by: readonly number[] }
+  /** The number of times to press the clicker. */
+  | { clicks: number }
 
 export interface Film {
   name: string
-  address: string
+  /** An address, or a function that brings the first frame onto the page. */
+  start: string | ((page: Page) => Promise<void>)
   /** Simulated milliseconds between two frames. */
-  stepMs: number
+  stepMs?: number
   script: readonly Step[]
 }
 
 /** Films real clicks on the page, as a GIF in `docs/images`. */
-export async function takeFilm(browser: Browser, { name, address, stepMs, script }: Film): Promise<void> {
+export async function takeFilm(browser: Browser, { name, start, stepMs = 20, script }: Film): Promise<void> {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block', reducedMotion: 'reduce' })
-  await open(page, `${address}&paused`)
+  await (typeof start === 'string' ? open(page, `${start}&paused`) : start(page))
   await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' })
   const { hold, saveAs } = await camera(page, await browser.newPage())
   const press = async (target: Locator) => {
-    const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {}
-    await pointAt(page, x + width / 2, y + height / 2)
+    await pointAt(page, ...(await centreOf(target)))
     await hold(FPS / 2)
     await target.click()
   }
@@ -51,9 +58,9 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
   }
   /** Films in real time, however long a screenshot takes. */
   const watchUntil = async (selector: string) => {
-    const start = Date.now()
+    const began = Date.now()
     for (let filmed = 0; (await page.locator(selector).count()) === 0;) {
-      const due = Math.ceil(((Date.now() - start) * FPS) / 1000)
+      const due = Math.ceil(((Date.now() - began) * FPS) / 1000)
       if (due > LONGEST_WAIT_SECONDS * FPS) throw new Error(`${name}: ${selector} never appeared`)
       await hold(due - filmed)
       filmed = due
@@ -71,13 +78,51 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
     else if (typeof step === 'string') {
       await press(page.locator(step).first())
       await page.evaluate(async () => void (await window.netsplit.pause()))
-    } else {
+    } else if ('drag' in step) await drag(page, step.drag, step.by, hold)
+    else if ('clicks' in step) await clickThrough(page, step.clicks, hold)
+    else {
       await ('type' in step ? type(step.type) : press(page.locator(step.click)))
       await watchUntil(step.until)
     }
   }
   await saveAs(join(ROOT, `docs/images/${name}.gif`))
   await page.close()
+}
+
+type Hold = (frames: number) => Promise<void>
+
+async function centreOf(target: Locator): Promise<[number, number]> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {}
+  return [x + width / 2, y + height / 2]
+}
+
+async function drag(page: Page, handle: string, distances: readonly number[], hold: Hold): Promise<void> {
+  const [from, y] = await centreOf(page.locator(handle))
+  const moveTo = async (x: number) => {
+    await page.mouse.move(x, y)
+    await pointAt(page, x, y)
+    await page.evaluate(() => window.netsplit.settled())
+  }
+  await moveTo(from)
+  await page.mouse.down()
+  await page.waitForTimeout(SETTLE_MS)
+  await hold(READING_SECONDS * FPS)
+  for (const [start, end] of pairs([0, ...distances])) {
+    for (let frame = 1; frame <= FPS; frame++) {
+      await moveTo(from + start + ((end - start) * frame) / FPS)
+      await hold(1)
+    }
+    await page.waitForTimeout(SETTLE_MS)
+    await hold(READING_SECONDS * FPS)
+  }
+}
+
+async function clickThrough(page: Page, clicks: number, hold: Hold): Promise<void> {
+  for (let click = 0; click <= clicks; click++) {
+    if (click > 0) await page.keyboard.press('PageDown')
+    await page.waitForTimeout(SETTLE_MS)
+    await hold(SLIDE_SECONDS * FPS)
+  }
 }
 
 /** A screenshot has no pointer, so one is drawn. */

@@ -6,7 +6,6 @@ import { inBrowser } from '../../../bench/page/browser.ts'
 import { takeFilm } from './film.ts'
 import { LABELLED, takeLabelled } from './labelled.ts'
 import { FILMS, MANUAL_PICTURES, takeForManual } from './manual.ts'
-import { takeProof } from './proof.ts'
 import { takeThumbnail, THUMBNAIL_VIEWPORT, thumbnailsOf } from './thumbnails.ts'
 import { takeWhy, WHY_PICTURES } from './why.ts'
 
@@ -37,7 +36,6 @@ function manualPictures(names: readonly string[]) {
   const all = [
     ...MANUAL_PICTURES.map((one) => ({ name: one.name, take: (browser: Browser) => takeForManual(browser, one) })),
     ...WHY_PICTURES.map((one) => ({ name: one.name, take: (browser: Browser) => takeWhy(browser, one) })),
-    { name: 'proof', take: takeProof },
     ...LABELLED.map((one) => ({ name: `guide-${one.lab}`, take: (browser: Browser) => takeLabelled(browser, one) })),
     ...FILMS.map((one) => ({ name: one.name, take: (browser: Browser) => takeFilm(browser, one) })),
   ]

@@ -1,8 +1,9 @@
 import { join } from 'node:path'
 import type { Browser } from '@playwright/test'
-import { DESK, open } from '../../../bench/page/browser.ts'
+import { DESK, open, ORIGIN } from '../../../bench/page/browser.ts'
 import { saveWebp, toStop } from './capture.ts'
 import type { Film } from './film.ts'
+import { CRASH_HANDLE, showCrashHandle } from './why.ts'
 
 interface Picture {
   name: string
@@ -27,8 +28,7 @@ const ANSWER = 'dialog a[href="?scenario=raft/leader-crash"]'
 export const FILMS: readonly Film[] = [
   {
     name: 'raft',
-    address: '?lab=raft&sandbox',
-    stepMs: 20,
+    start: '?lab=raft&sandbox',
     script: [
       button('Write'),
       /is committed/,
@@ -39,10 +39,18 @@ export const FILMS: readonly Film[] = [
       /erased|agree/,
     ],
   },
+  { name: 'drag', start: showCrashHandle, script: [{ drag: CRASH_HANDLE, by: [-175, 130] }] },
+  {
+    name: 'lecture',
+    async start(page) {
+      await page.goto(`${ORIGIN}/?chapter=raft&present&slide=7`)
+      await page.locator('.lecture-slide').waitFor()
+    },
+    script: [{ clicks: 9 }],
+  },
   {
     name: 'ask',
-    address: '?lab=raft&sandbox',
-    stepMs: 20,
+    start: '?lab=raft&sandbox',
     script: [
       { click: 'role=button[name=/^Ask/]', until: 'dialog a' },
       { type: 'what happens when the leader dies?', until: ANSWER },
@@ -52,7 +60,7 @@ export const FILMS: readonly Film[] = [
   },
   {
     name: 'sites',
-    address: '?lab=raft&topic=sites&sandbox',
+    start: '?lab=raft&topic=sites&sandbox',
     stepMs: 25,
     script: [
       button('Write'),
@@ -65,8 +73,7 @@ export const FILMS: readonly Film[] = [
   },
   {
     name: 'what-if',
-    address: '?lab=raft&sandbox',
-    stepMs: 20,
+    start: '?lab=raft&sandbox',
     script: [
       button('Crash n2'),
       button('Crash n3'),
@@ -78,13 +85,13 @@ export const FILMS: readonly Film[] = [
   },
   {
     name: 'gossip',
-    address: '?lab=gossip&sandbox=rounds',
+    start: '?lab=gossip&sandbox=rounds',
     stepMs: 25,
     script: [button('Write'), /All 15 servers know/],
   },
   {
     name: 'ring',
-    address: '?lab=ring&sandbox=market',
+    start: '?lab=ring&sandbox=market',
     stepMs: 12,
     script: [button('Add a server'), /has joined[^]*dropped/, button('Write'), /is saved/],
   },

@@ -14,13 +14,6 @@ const SETTLE_MS = 1_000
 
 export const WHY_PICTURES: readonly WhyPicture[] = [
   {
-    name: 'why',
-    async show(page) {
-      await open(page, '?scenario=raft/stale-read-lease')
-      await page.getByRole('slider', { name: 'Step' }).press('End')
-    },
-  },
-  {
     name: 'guide-why',
     async show(page) {
       await open(page, '?lab=raft&sandbox&paused')
@@ -29,18 +22,20 @@ export const WHY_PICTURES: readonly WhyPicture[] = [
       await page.getByRole('button', { name: 'Why?' }).click()
     },
   },
-  {
-    name: 'guide-drag',
-    async show(page) {
-      await open(page, '?lab=raft&sandbox&paused')
-      await page.evaluate(() => window.netsplit.dispatch({ type: 'configure', config: { clientRetry: 10_000_000 } }))
-      await pressAndPlay(page, 'Write', 60)
-      await pressAndPlay(page, 'Crash n1', 900)
-      await page.getByRole('button', { name: 'Why?' }).click()
-      await page.getByRole('slider', { name: 'Crash of n1' }).hover()
-    },
-  },
+  { name: 'guide-drag', show: showCrashHandle },
 ]
+
+export const CRASH_HANDLE = 'role=slider[name="Crash of n1"]'
+
+/** The leader crashes during a write, and *Why?* shows the handle of that crash. */
+export async function showCrashHandle(page: Page): Promise<void> {
+  await open(page, '?lab=raft&sandbox&paused')
+  await page.evaluate(() => window.netsplit.dispatch({ type: 'configure', config: { clientRetry: 10_000_000 } }))
+  await pressAndPlay(page, 'Write', 60)
+  await pressAndPlay(page, 'Crash n1', 900)
+  await page.getByRole('button', { name: 'Why?' }).click()
+  await page.locator(CRASH_HANDLE).hover()
+}
 
 /** A diagram of *Why?*, without the page around it. */
 export async function takeWhy(browser: Browser, picture: WhyPicture): Promise<void> {
