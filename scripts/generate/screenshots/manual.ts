@@ -39,7 +39,7 @@ export const FILMS: readonly Film[] = [
       /erased|agree/,
     ],
   },
-  { name: 'drag', start: showCrashHandle, script: [{ drag: CRASH_HANDLE, by: [-175, 130] }] },
+  { name: 'drag', start: showCrashHandle, script: [{ drag: CRASH_HANDLE, by: [-215, 130] }] },
   {
     name: 'lecture',
     async start(page) {
