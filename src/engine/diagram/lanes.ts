@@ -1,5 +1,6 @@
 import { withNames, who } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
+import { originalOf } from '../../kernel/due.ts'
 import { type Event, HANDLED } from '../../kernel/event.ts'
 import type { FlightView, LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
@@ -50,9 +51,11 @@ export class LaneRecorder {
   add(event: Event<LabTypes>, world: World<LabTypes>): void {
     this.#effects.add(event, world)
     if (!this.#isAbout(event)) return
-    if (event.type === 'sent') {
+    if (event.type === 'sent' || event.type === 'doubled') {
       const { id, process: from, to, message, at } = event
-      this.#sent({ id, from, to, message, sentAt: at, arrivesAt: at })
+      // A duplicate is a second arrow from the same event.
+      const sentAt = this.#messages.get(originalOf(id))?.sentAt ?? at
+      this.#sent({ id, from, to, message, sentAt, arrivesAt: sentAt })
     } else if (event.type === 'delivered') this.#ended(event.id, event.at, 'arrived', event.at)
     else if (event.type === 'lost') this.#ended(event.id, event.at, event.why, event.arrivesAt)
     this.#spans.add(event, world)
