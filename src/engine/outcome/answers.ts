@@ -6,6 +6,7 @@ import { accessOf } from '../../check/ledger/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { canonical } from '../../check/plain.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
+import { ordinalsOf } from '../../features/narration/ordinals.ts'
 import { timeOf } from '../../features/outcome/amounts.ts'
 import type { RunResult } from '../../features/outcome/result.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -23,7 +24,7 @@ function ownAnswers({ lab, ledger, chronicle, seq }: Timeline, isOverdue: boolea
   const answers = answersIn(lab, own, seq)
   const answerOf = new Map(answers.map((answer) => [answer.operation, answer]))
   const counts = new Map<string, number>()
-  const ordinals = ordinalsOf(own)
+  const ordinals = ordinalsOf(own.map(({ client, what }) => `${client} ${canonical(what)}`))
   return own.flatMap((record, i): RunResult[] => {
     const { client, call } = record
     const made = `${client} at ${toMs(call)} ms`
@@ -44,24 +45,6 @@ function ownAnswers({ lab, ledger, chronicle, seq }: Timeline, isOverdue: boolea
     const wait = timeOf(`${request} takes`, 'Time until the answer', answer.took)
     return [result, { id: `wait ${key}`, ...wait, weight: 20, ...common, at: call + answer.took }]
   })
-}
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth']
-const ENDINGS = ['th', 'st', 'nd', 'rd']
-
-export const ordinalOf = (n: number): string =>
-  ORDINALS[n - 1] ?? `${n}${(Math.floor(n / 10) % 10 !== 1 && ENDINGS[n % 10]) || 'th'}`
-
-/** A prefix such as `second ` for each request that its client makes several times. It is empty for the others. */
-function ordinalsOf(records: readonly OperationRecord[]): string[] {
-  const totals = new Map<string, number>()
-  const places = records.map(({ client, what }) => {
-    const key = `${client} ${canonical(what)}`
-    const place = (totals.get(key) ?? 0) + 1
-    totals.set(key, place)
-    return { key, place }
-  })
-  return places.map(({ key, place }) => (totals.get(key) === 1 ? '' : `${ordinalOf(place)} `))
 }
 
 const hasFailed = ({ verdict }: JudgedAnswer): boolean => verdict === 'refused' || verdict === 'unknown'

@@ -1,4 +1,4 @@
-import { ordinalOf } from '../outcome/answers.ts'
+import { ordinalOf } from '../../features/narration/ordinals.ts'
 import { who, whoAll } from '../../base/names.ts'
 import { same } from '../../check/plain.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
