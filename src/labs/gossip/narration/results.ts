@@ -3,6 +3,7 @@ import {
   castName,
   type LabResults,
   type Micros,
+  ordinalsOf,
   type Played,
   resultsOf,
   type RunResult,
@@ -29,30 +30,24 @@ export const results: LabResults<Gossip> = (run) => [
   ...detection(run),
 ]
 
-const reads = ({ lines }: Played<Gossip>): RunResult[] =>
-  lines.flatMap((line) => {
+function reads({ lines }: Played<Gossip>): RunResult[] {
+  const all = lines.flatMap((line) => {
     const read = readIn(line)
-    if (read === null) return []
-    const { at } = line
-    const name = read.client === null ? read.server : castName(read.client)
-    const result = resultsOf({
-      id: `answer ${read.client ?? read.server} at ${toMs(at)} ms`,
-      topic: 'the answers to requests',
-      request: `${name}’s read`,
-      at,
-      subject: subjects.event(line),
-      weight: 30,
-    })
-    return read.missing === null
-      ? result.fine(
-          'right',
-          read.answer === null ? `${name} finds no news` : `${name} reads the newest news, “${valueIn(read.answer)}”`,
-        )
-      : result.allowed('stale', `${name}’s read misses the newest news, “${valueIn(read.missing)}”`, {
-          kind: 'wrong',
-          weight: 100,
-        })
+    return read === null ? [] : { ...read, line }
   })
+  const ordinals = ordinalsOf(all.map(({ client, server }) => `${client} ${server}`))
+  return all.map(({ client, server, answer, missing, line }, i) => {
+    const read = `${ordinals[i]}read`
+    const request = client === null ? `${server}’s ${read}` : `${castName(client)}’s ${read} via ${server}`
+    const id = `answer ${client ?? server} at ${toMs(line.at)} ms`
+    const subject = subjects.event(line)
+    const result = resultsOf({ id, topic: 'the answers to requests', request, at: line.at, subject, weight: 30 })
+    const found = answer === null ? 'finds no news' : `returns the newest news, “${valueIn(answer)}”`
+    if (missing === null) return result.fine('right', `${request} ${found}`)
+    const says = `${request} misses the newest news, “${valueIn(missing)}”`
+    return result.allowed('stale', says, { kind: 'wrong', weight: 100 })
+  })
+}
 
 const SPREAD = { id: 'spread', topic: 'who knows the news', weight: 42, window: { news: 1 } }
 

@@ -73,3 +73,14 @@ it('offers Lifeguard as one change, which saves live servers from a stalled one'
     window: { falseAlarms: 1 },
   })
 })
+
+it('tells reads apart by their server, and by their order on one server', async () => {
+  const read = (process: string) => ({ type: 'act', process, action: { type: 'read', client: 'c1' } }) as const
+  const { timeline } = await played(lab, 'membership', [write, read('g2'), 1, read('g3'), 4000, read('g2'), 1])
+  const reads = outcomeOf(timeline, await loadOutcomeParts(lab)).filter(({ request }) => request)
+  expect(reads.map(({ says }) => says).toSorted()).toEqual([
+    'Ada’s first read via g2 misses the newest news, “pizza”',
+    'Ada’s read via g3 misses the newest news, “pizza”',
+    'Ada’s second read via g2 returns the newest news, “pizza”',
+  ])
+})
