@@ -252,7 +252,7 @@ test('a cut shows a quorum on one side only, and the copies agree after the heal
   await lab.read()
   await lab.advance(200)
   await expect(page.locator('[data-says="c2"]')).toContainText(/Saved.*Bergen/)
-  await expect(page.locator('[data-says="c1"]')).toContainText(/Refused.*\d\s.?s/)
+  await expect(page.locator('[data-says="c1"]')).toContainText(/Timed out.*\d\s.?s/)
   await expect(lab.server('n4')).toHaveAccessibleName(/tina: Rome, old/)
   await expect(lab.server('n2')).toHaveAccessibleName(/hint for n4: Bergen/)
   await lab.tool('heal').click()

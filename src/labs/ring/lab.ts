@@ -115,7 +115,11 @@ const common: CommonParts<Ring> = {
     crashed: (world) => world.ids('server').find((id) => world.status(id) === 'down') ?? null,
   },
   nameOf: clientName,
-  requestWords: (what) => (what.type === 'delete' ? { request: `deletion of “${what.key}”` } : null),
+  requestWords(what, outcome) {
+    if (what.type === 'delete') return { request: `deletion of “${what.key}”` }
+    const isLate = what.type === 'get' && outcome?.type === 'failed' && !outcome.unavailable
+    return isLate ? { request: `read of “${what.key}”`, refusal: 'times out' } : null
+  },
   actionText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
   whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,

@@ -121,11 +121,11 @@ describe('the ring', () => {
     expect(cure).toContain('cannot be done')
   })
 
-  it('can only refuse while the reader is cut off, also if the user lowered R during the run', async () => {
+  it('can only time out while the reader is cut off, also if the user lowered R during the run', async () => {
     const player = missed({})
       .do({ type: 'configure', config: { r: 1 } })
       .ask('c3', get('n3'))
-    expect(await player.with('R = 2')).toMatch(/^Cleo’s read of “pear” is refused/)
+    expect(await player.with('R = 2')).toMatch(/^Cleo’s read of “pear” times out/)
   })
 
   it('does not cure a sloppy quorum with R + W > N', async () => {
@@ -142,7 +142,7 @@ describe('the ring', () => {
     player.do({ type: 'cut', links }).ask('c1', put('2', writer), 1500).ask('c2', get(reader), 1500)
     expect(player.answer).toMatchObject({ verdict: 'stale', promise: 'allowed' })
     // R = 3 and W = 3 are tried first. Stand-ins answer on both sides of the cut, so the read stays stale.
-    expect(await player.with('R = 3 and a strict quorum')).toMatch(/is refused|not confirmed/)
+    expect(await player.with('R = 3 and a strict quorum')).toMatch(/times out|not confirmed/)
   })
 
   it('loses a write with its only disk, which W = 2 would not have confirmed', async () => {

@@ -45,7 +45,7 @@ export const label = byType<Message>({
   ReplicaValue: ({ versions }) => valuesText(versions),
   PutReply: 'written',
   PutAccepted: 'accepted',
-  Refusal: ({ maybe }) => (maybe ? 'timed out' : 'refused'),
+  Refusal: ({ maybe, unavailable }) => (maybe ? 'timed out' : unavailable ? 'refused' : 'failed'),
   WriteReplica: ({ hintFor, repair, key }) =>
     hintFor !== null ? `hint for ${who(hintFor)}` : repair ? 'repair' : `store ${key}`,
   ReplicaStored: 'stored',

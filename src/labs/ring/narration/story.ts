@@ -77,8 +77,10 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
         [id],
         'good',
       )
-    case 'failed':
-      return say(`${who(id)} is refused: ${nameIds(outcome.why)}${absentOwners(id, key, world)}`, [id], 'bad')
+    case 'failed': {
+      const fate = outcome.unavailable ? `${who(id)} is refused` : `${who(id)}’s request fails`
+      return say(`${fate}: ${nameIds(outcome.why)}${absentOwners(id, key, world)}`, [id], 'bad')
+    }
     case 'unknown':
       return say(
         `${who(id)} does not know the outcome: ${nameIds(outcome.why)}${absentOwners(id, key, world)}`,

@@ -165,7 +165,7 @@ it('names the new W and R while a join waits, and counts owners that have no cop
   const { player, play } = await market()
   for (const move of [order('crash', 'n2'), 'add-server', 'n=2']) play(move)
   expect(player.look().situation.phases?.[0]?.text).toMatch(/W to 2/)
-  expect(play('read')).toBe('Ada’s read is refused: 2 owners of mango must answer, and only 1 did.')
+  expect(play('read')).toBe('Ada’s read failed: 2 owners of mango must answer, and only 1 did.')
 })
 
 it('keeps the route of a request, with each replica’s answer', async () => {

@@ -79,7 +79,7 @@ it.each([
 const EVENTS: Readonly<Record<string, RegExp>> = {
   pass: /passes the write on|writes|deletes/,
   store: /writes|deletes/,
-  answer: /succeeds|reads|is refused|does not know/,
+  answer: /succeeds|reads|request fails|is refused|does not know/,
   hint: /as a hint for/,
   handoff: /hands .* back/,
   readRepair: /repairs/,

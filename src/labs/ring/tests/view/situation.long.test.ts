@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
+import { must } from '../../../../base/assert.ts'
 import { ms, seconds } from '../../../../base/units.ts'
+import { LaneReplay } from '../../../../engine/diagram/lane-replay.ts'
+import { loadOutcomeParts, outcomeOf } from '../../../../engine/outcome/outcome.ts'
 import { findControl } from '../../../../features/controls/find-control.ts'
 import type { AnyLab } from '../../../../features/definition/definition.ts'
 import { cutOff } from '../../../../kit/index.ts'
@@ -43,9 +46,27 @@ it('tells what each side of a cut can do, and that the copies agree soon after t
   expect(cut('n3', 'n4')).toBe('The network is cut into 2 sides. Only n1’s side can read and write tina.')
   expect(press('write', { client: 'c2' })).toBe('Ben’s tina = Paris is saved: n2 and n5 confirmed it.')
   expect(press('read', { client: 'c1' }, ms(50))).toBe('Ada’s read needs 2 answers, and n4 can get only 1.')
-  expect(after(ms(150))).toBe('Ada’s read is refused: 2 owners of tina must answer, and only 1 did.')
+  expect(after(ms(150))).toBe('Ada’s read failed: 2 owners of tina must answer, and only 1 did.')
   expect(press('heal', {}, ms(1))).toBe('n4 has missed a write.')
   expect(after(ms(200))).toBe('All 3 copies agree: tina = Paris.')
+})
+
+it('calls a read that has waited in vain timed out, and nowhere refused', async () => {
+  const { player, press, cut, why } = await sandbox()
+  cut('n3', 'n4')
+  press('read', { client: 'c1' })
+  const { timeline } = player
+  const { call, return: end, outcome } = must(timeline.chronicle.history.records.at(-1), 'the read')
+  expect(outcome).toEqual({ type: 'failed', why: '1 of 2 answers in time' })
+  expect(must(end, 'its end') - call).toBeGreaterThan((timeline.world.config as RingConfig).requestTimeout)
+  const results = outcomeOf(timeline, await loadOutcomeParts(lab as AnyLab)).map(({ says }) => says)
+  expect(results).toContain('Ada’s read of “tina” times out')
+  const { situation, context } = player.look()
+  const lanes = must(new LaneReplay(timeline, call, timeline.reached).goOn(Infinity), 'the lanes')
+  expect(lanes.messages.find(({ type }) => type === 'Refusal')?.label).toBe('failed')
+  const phases = situation.phases ?? []
+  const lines = [situation, ...phases, ...context.events].map(({ text }) => text)
+  expect([...results, ...lines, await why()].join('\n')).not.toMatch(/refus/i)
 })
 
 it('says that both sides can read if R is 1, and names only running servers', async () => {

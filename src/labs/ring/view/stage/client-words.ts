@@ -54,7 +54,7 @@ export function useWords(
       const title = [...usual.title, ...shortOf(answer)]
       const reason =
         verdict === 'stale' ? staleText(answer, namesSource, isLesson) : failureText(answer, receipt?.isReply)
-      const words = { ...usual, title, ...(reason && { text: reason }), ...unavailableOf(answer) }
+      const words = { ...usual, title, ...(reason && { text: reason }), ...failureOf(answer) }
       // A loss comes after the answer, so the answer's time would mislead.
       return isFree && verdict !== 'lost' ? withTime(words, durationOf(answer)) : words
     },
@@ -129,9 +129,11 @@ function answerOf({ what, outcome }: Answer): Pick<Speech, 'title' | 'text'> {
   }
 }
 
-const unavailableOf = ({ outcome, what }: Answer) =>
-  outcome.type === 'failed' &&
-  outcome.unavailable && { title: ['Unavailable'], text: [what.type === 'get' ? 'too few are up' : 'nothing written'] }
+function failureOf({ outcome, what }: Answer) {
+  if (outcome.type !== 'failed') return null
+  if (!outcome.unavailable) return what.type === 'get' && { title: ['Timed out'] }
+  return { title: ['Unavailable'], text: [what.type === 'get' ? 'too few are up' : 'nothing written'] }
+}
 
 function shortOf({ verdict, what, outcome }: Answer): string[] {
   if (verdict === 'unknown' && what.type === 'put') return ['Saved?']

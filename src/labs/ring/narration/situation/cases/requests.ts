@@ -37,8 +37,8 @@ const NOUNS = { get: 'read', put: 'write', delete: 'delete', find: 'search' }
 const SEARCH = 'A search by value names no key, so any shard may have a match.'
 
 export const whose = ({ name, what }: Request): string => `${name}’s ${NOUNS[what.type]}`
-const fails = (request: Request, read = 'failed'): string =>
-  `${whose(request)} ${request.what.type === 'get' || request.what.type === 'find' ? read : 'is not confirmed'}`
+const fails = (request: Request): string =>
+  `${whose(request)} ${request.what.type === 'get' || request.what.type === 'find' ? 'failed' : 'is not confirmed'}`
 export const only = (count: number): string => (count === 0 ? 'none' : `only ${count}`)
 
 function quorumText({ view: { n, needs, levels }, config }: StoreFacts, { what }: Request): string {
@@ -154,7 +154,7 @@ export const FAILURE_CASES = [
       const text =
         clauses[0] && !site && causes.every(({ isOfLink }) => isOfLink)
           ? `${fails(request)}: ${clauses[0]}, so ${only(got)} of ${need} answered.`
-          : `${fails(request, 'is refused')}: ${plural(need, 'owner')}${site || ` of ${keyName}`} must answer, and ${only(got)} did.`
+          : `${fails(request)}: ${plural(need, 'owner')}${site || ` of ${keyName}`} must answer, and ${only(got)} did.`
       const ways = waysToQuorum(facts.context, request, key, what.type === 'get' ? 'r' : 'w')
       return failed(facts, request, text, ...ways)
     },
