@@ -149,3 +149,15 @@ test.describe(() => {
     await expect(figure.locator('[data-server][data-status=down]')).toHaveCount(1)
   })
 })
+
+test('the columns of a table keep apart @release', async ({ page }) => {
+  await read(page, '?chapter=locks')
+  const gaps = await page.locator('.chapter-prose td:not(:last-child)').evaluateAll((cells) =>
+    cells.map((cell) => {
+      const { paddingRight, fontSize } = getComputedStyle(cell)
+      return Number.parseFloat(paddingRight) / Number.parseFloat(fontSize)
+    }),
+  )
+  expect(gaps.length).toBeGreaterThan(0)
+  expect(Math.min(...gaps)).toBeGreaterThan(1.2)
+})
