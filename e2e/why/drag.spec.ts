@@ -51,3 +51,20 @@ test('What if… leads to the handle in Timeline, which the keys move', async ({
   await lab.settled()
   await expect(request).toBeFocused()
 })
+
+test('the footnote of a moved run is whole @release', async ({ lab, page }) => {
+  await lab.open('?paused&lab=gossip&sandbox&servers=6')
+  await lab.dispatch({ type: 'act', process: 'g1', action: { type: 'write', value: 'pizza' } })
+  await lab.advance(100)
+  await lab.dispatch({ type: 'crash', process: 'g3' })
+  await lab.advance(9000)
+  await page.locator('.caption-why').click()
+  await page.getByRole('slider', { name: 'Crash of g3' }).press('ArrowLeft')
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 1100, height: 800 },
+  ]) {
+    await page.setViewportSize(viewport)
+    await expect(page.getByText('Some messages are not drawn.')).toBeInViewport({ ratio: 1 })
+  }
+})
