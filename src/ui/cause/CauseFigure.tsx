@@ -6,6 +6,7 @@ import { useSize } from '../use-size.ts'
 import { CauseDrawing } from './CauseDrawing.tsx'
 import { CauseSteps, type StepsProps } from './CauseSteps.tsx'
 import { fit, type Fitted } from './fit.ts'
+import { clearOf, type Grip } from './grips.ts'
 import { layOutOn } from './layout.ts'
 import './cause.css'
 
@@ -17,6 +18,8 @@ interface FigureProps extends Pick<StepsProps, 'onSeek' | 'askAbout'> {
   steps?: number | undefined
   /** Lies over the drawing, and has `STRIP` pixels above a lying one. */
   handles?: ((fitted: Fitted) => ReactNode) | undefined
+  /** Where the handles are. Labels keep away from them. */
+  grips?: readonly Grip[] | undefined
   /** Is drawn in place of `diagram`, on its lanes and its time scale. */
   moved?: CauseDiagram | null | undefined
 }
@@ -26,7 +29,7 @@ const MARGINS = 12
 const STRIP = 50
 
 /** A cause as a space-time diagram, with its numbered sentences. */
-export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles, moved }: FigureProps) {
+export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles, grips, moved }: FigureProps) {
   const room = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
   const words = useRef<HTMLDivElement>(null)
@@ -49,8 +52,9 @@ export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles
     )
   }, [diagram, size, uprightHeight, wordsHeight, isFontLoaded, strip])
   const layout = useMemo(
-    () => drawing && (moved ? layOutOn(drawing.layout, moved, textWidth) : drawing.layout),
-    [drawing, moved],
+    () =>
+      drawing && clearOf(moved ? layOutOn(drawing.layout, moved, textWidth) : drawing.layout, grips ?? [], textWidth),
+    [drawing, moved, grips],
   )
   const isUpright = drawing?.layout.sheet.grid.isUpright
   useEffect(() => scrollable(body.current), [])

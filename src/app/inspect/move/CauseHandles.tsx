@@ -29,8 +29,15 @@ export function useCauseHandles(diagram: CauseDiagram | null) {
   const isPresenting = useStore((s) => s.presenting !== null)
   const moved = useMove(({ picture }) => (picture !== null && 'diagram' in picture ? picture.diagram : null))
   useLayoutEffect(() => () => letGo('why'), [diagram])
+  const grip = useMove((s) => s.grip)
+  const grips = useMemo(() => {
+    const drawn = moved ?? diagram
+    const resting = actions?.filter((one) => drawn && showsAction(drawn, one)) ?? []
+    return moved && grip ? [...resting, grip] : resting
+  }, [actions, diagram, moved, grip])
   if (actions === null || isPresenting) return { moved: null, handles: undefined }
-  return { moved, handles: (fitted: Fitted) => subject && <CauseHandles {...{ fitted, moved, subject, actions }} /> }
+  const handles = (fitted: Fitted) => subject && <CauseHandles {...{ fitted, moved, subject, actions }} />
+  return { moved, grips, handles }
 }
 
 function CauseHandles({ fitted, moved, subject, actions: all }: CauseHandlesProps) {

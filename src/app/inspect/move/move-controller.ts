@@ -34,11 +34,13 @@ interface MoveState {
   isHeld: boolean
   /** The diagram of the moved run. Null while the place's own diagram is right. */
   picture: MovedPicture | null
+  /** The chosen handle, where `picture` has it. */
+  grip: Handle | null
   /** Why the run could not be played with this handle elsewhere. */
   failure: string | null
 }
 
-const NOTHING: MoveState = { chosen: null, strip: null, at: 0, isHeld: false, picture: null, failure: null }
+const NOTHING: MoveState = { chosen: null, strip: null, at: 0, isHeld: false, picture: null, grip: null, failure: null }
 
 /** The chosen handle. The page has at most one. */
 export const useMove = create<MoveState>()(() => NOTHING)
@@ -139,7 +141,7 @@ class Move {
       // The first picture also learns how the diagram is drawn.
       this.#isSlow = useMove.getState().picture !== null && performance.now() - began > SLOW_MS
       this.#drawnAt = at
-      useMove.setState({ picture: answer.picture })
+      useMove.setState({ picture: answer.picture, grip: { ...this.#chosen.handle, at } })
     }
     this.#isDrawing = false
   }

@@ -38,7 +38,7 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
   // A lesson's words stay in sight.
   const [fillsScreen] = useState(() => innerWidth <= PHONE && !useStore.getState().scenario?.playback.isLocked)
   const isMenu = (useSize(dialog)?.width ?? stage.clientWidth) < LEAST_WIDTH
-  const { moved, handles } = useCauseHandles(diagram)
+  const { moved, grips, handles } = useCauseHandles(diagram)
   const steps = useStepsShown(diagram?.steps.length ?? 0)
   const leave = useCover(dialog, stage)
   const close = () => leave(actions.closeDialog)
@@ -74,7 +74,7 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
     >
       {diagram ? (
         <CauseFigure
-          {...{ diagram, heading, steps, askAbout, moved, handles }}
+          {...{ diagram, heading, steps, askAbout, moved, grips, handles }}
           onSeek={({ at }) => leave(() => leaveWhyAt(at))}
         />
       ) : (
