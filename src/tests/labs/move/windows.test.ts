@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ms } from '../../../base/units.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
-import type { Handle, Movable } from '../../../features/move/handle.ts'
+import type { Handle } from '../../../features/move/handle.ts'
 import { clauseOf, positionsOf } from '../../../features/move/strip.ts'
 import { arrivalOf, choose, handleOf, invoke, play, type Step } from './moves.testing.ts'
 
@@ -37,15 +37,10 @@ describe('the windows that a drag finds', () => {
 
   it('moves the network’s copy of a message by itself', async () => {
     const { timeline } = await play('raft', 'consensus', [{ type: 'network', settings: { duplication: 1 } }, 330])
-    const original = arrivalOf(timeline, 'AppendEntries', null, 'n2')
-    const { id, sentAt } = original.movable as Extract<Movable, { type: 'arrival' }>
-    const { strip } = await stripOf(
-      timeline,
-      { ...original, movable: { type: 'arrival', id: `${id}+1`, sentAt } },
-      0,
-      100,
-    )
-    expect(positionsOf(strip).at(-1)).toBeGreaterThan(original.at)
+    const copy = arrivalOf(timeline, 'AppendEntries', null, 'n2')
+    expect(copy.key).toMatch(/\+1$/)
+    const { strip } = await stripOf(timeline, copy, 0, 100)
+    expect(positionsOf(strip).at(-1)).toBeGreaterThan(copy.at)
   })
 
   it('shows the last heal that lets the old leader keep its place', async () => {
