@@ -32,6 +32,27 @@ test('a stretch is saved as a GIF of 16:9 on a phone too, and the page is as it 
   await expect(lab.server('n1')).toBeInViewport()
 })
 
+test('a frame shows its own instant, wherever it comes in the video @release', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  await lab.seek(1_000)
+  await lab.dispatch({ type: 'crash', process: 'n2' })
+  await lab.seek(30_000)
+  const changedPixels = await page.evaluate(async () => {
+    const lastFrame = async (fromMs: number, toMs: number, frames: number) => {
+      const speed = (toMs - fromMs) / (frames * 50)
+      const gif = await window.netsplit.render({ format: 'gif', fromMs, toMs, speed, caption: '' })
+      const decoder = new ImageDecoder({ data: await gif.arrayBuffer(), type: 'image/gif' })
+      const pen = new OffscreenCanvas(960, 540).getContext('2d')!
+      pen.drawImage((await decoder.decode({ frameIndex: frames - 1 })).image, 0, 0)
+      return pen.getImageData(0, 0, 960, 540).data.filter((_, i) => i % 4 === 1)
+    }
+    const late = await lastFrame(0, 20_000, 27)
+    const changedIn = (other: Uint8ClampedArray) => late.filter((green, i) => Math.abs(green - other[i]!) > 40).length
+    return { same: changedIn(await lastFrame(19_999, 20_000, 2)), earlier: changedIn(await lastFrame(899, 900, 2)) }
+  })
+  expect(changedPixels.same).toBeLessThan(changedPixels.earlier / 10)
+})
+
 test('a link plays from the beginning, presents, or is embedded @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(2_000)

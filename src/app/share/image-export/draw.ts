@@ -1,9 +1,10 @@
 import { fontLoaded } from '../../../ui/stage/text/measure.ts'
 import { drawBox, radiusOf } from './box.ts'
 import type { Box } from '../../../ui/stage/geometry.ts'
+import type { Size } from '../../../ui/use-size.ts'
 import { paintOf } from './color.ts'
 import { fontFaces } from './fonts.ts'
-import { escaped, num, tag } from './markup.ts'
+import { escaped, tag } from './markup.ts'
 import { faded, Sheet } from './sheet.ts'
 import { drawText, TABULAR } from './text.ts'
 import { drawVector } from './vector.ts'
@@ -27,20 +28,24 @@ export async function drawImage(root: Element, title: string, margin = MARGIN, f
   await fontLoaded()
   const { left, top, width: wide, height: high } = root.getBoundingClientRect()
   const sheet = new Sheet(left - margin, top - margin)
-  const inside = drawElement(root, sheet) + drawHighlights(root, sheet) + (foot ? drawElement(foot, sheet) : '')
-  const width = Math.ceil(wide + 2 * margin)
-  const height = Math.ceil(high + (foot?.clientHeight ?? 0) + 2 * margin)
-  const ground = tag('rect', { width, height, fill: groundOf(root) })
+  const size = {
+    width: Math.ceil(wide + 2 * margin),
+    height: Math.ceil(high + (foot?.clientHeight ?? 0) + 2 * margin),
+  }
+  return await imageOf(drawPart(root, sheet, size) + (foot ? drawElement(foot, sheet) : ''), sheet, size, title)
+}
+
+/** Draws part of the page on a background of this size. */
+export const drawPart = (root: Element, sheet: Sheet, { width, height }: Size): string =>
+  tag('rect', { width, height, fill: groundOf(root) }) + drawElement(root, sheet) + drawHighlights(root, sheet)
+
+/** Adds the fonts and definitions that were used in drawing `inside` on this sheet. */
+export async function imageOf(inside: string, sheet: Sheet, size: Size, title: string): Promise<ExportedImage> {
   const fonts = await fontFaces(sheet.letters)
   const style = `<style>.${TABULAR}{font-variant-numeric:tabular-nums}${fonts}</style>`
   const defs = tag('defs', {}, style + sheet.defs.join(''))
-  const head = {
-    xmlns: 'http://www.w3.org/2000/svg',
-    width: num(width),
-    height: num(height),
-    viewBox: `0 0 ${width} ${height}`,
-  }
-  return { svg: tag('svg', head, `<title>${escaped(title)}</title>${defs}${ground}${inside}`), width, height }
+  const head = { xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox: `0 0 ${size.width} ${size.height}` }
+  return { svg: tag('svg', head, `<title>${escaped(title)}</title>${defs}${inside}`), ...size }
 }
 
 /** A lesson points at parts with a CSS outline. */
@@ -73,8 +78,8 @@ function drawElement(element: Element, sheet: Sheet): string {
   const ground = style.visibility === 'visible' ? boxes.map((one) => drawBox(style, one, sheet)).join('') : ''
   const inside = partsOf(element, style, box, sheet)
   const clips = style.overflowX !== 'visible' || style.overflowY !== 'visible'
-  const rx = radiusOf(style, box)
-  return faded(ground + (clips ? sheet.clipped(inside, { ...box, ...(rx !== null && { rx }) }) : inside), style.opacity)
+  const shown = clips ? sheet.clipped(inside, tag('rect', { ...box, rx: radiusOf(style, box) })) : inside
+  return faded(ground + shown, style.opacity)
 }
 
 function partsOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet: Sheet): string {

@@ -11,8 +11,13 @@ export async function fontFaces(letters: ReadonlyMap<string, ReadonlySet<string>
   return texts.filter((text) => text !== null).join('')
 }
 
+/** A video asks for each frame, and the page has thousands of rules. */
+const faces = new WeakMap<CSSStyleSheet, CSSFontFaceRule[]>()
+
 function facesIn(sheet: CSSStyleSheet): CSSFontFaceRule[] {
-  return [...sheet.cssRules].filter((rule): rule is CSSFontFaceRule => rule instanceof CSSFontFaceRule)
+  const found = faces.get(sheet) ?? [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule)
+  faces.set(sheet, found)
+  return found
 }
 
 const familyIn = ({ style }: CSSFontFaceRule): string =>

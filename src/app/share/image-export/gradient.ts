@@ -17,8 +17,7 @@ export function gradientFill(image: string, box: Box, sheet: Sheet): string | nu
   const parts = inside.split(/,(?![^(]*\))/).map((part) => part.trim())
   const angle = angleOf(parts[0] ?? '')
   const stops = (angle === null ? parts : parts.slice(1)).map(stopOf)
-  const id = repeating === undefined ? ramp(angle ?? 180, stops, sheet) : stripes(angle ?? 180, stops, box, sheet)
-  return id === null ? null : `url(#${id})`
+  return repeating === undefined ? ramp(angle ?? 180, stops, sheet) : stripes(angle ?? 180, stops, box, sheet)
 }
 
 /** Degrees, clockwise from upwards. */
@@ -50,7 +49,7 @@ function ramp(angle: number, stops: readonly Stop[], sheet: Sheet): string {
       })
     })
     .join('')
-  return sheet.define((id) => tag('linearGradient', { id, ...ends }, inside), `ramp ${angle} ${inside}`)
+  return sheet.define('linearGradient', ends, inside)
 }
 
 /** A repeating pattern with one band per stop. */
@@ -75,5 +74,5 @@ function stripes(angle: number, stops: readonly Stop[], { x, y }: Box, sheet: Sh
     .join('')
   const turn = `translate(${num(x)} ${num(y)}) rotate(${angle - 90})`
   const size = { width: period, height: period, patternUnits: 'userSpaceOnUse', patternTransform: turn }
-  return sheet.define((id) => tag('pattern', { id, ...size }, bands), `stripes ${turn} ${bands}`)
+  return sheet.define('pattern', size, bands)
 }

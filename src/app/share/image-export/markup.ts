@@ -5,7 +5,7 @@ export { escaped }
 /** Formats a number with only the precision that an image needs. */
 export const num = (x: number): string => String(Math.round(x * 100) / 100)
 
-type Values = Readonly<Record<string, string | number | null | undefined>>
+export type Values = Readonly<Record<string, string | number | null | undefined>>
 
 /** `<name a="1">inside</name>`, without the attributes that have no value. */
 export function tag(name: string, values: Values, inside = ''): string {

@@ -27,19 +27,15 @@ export const pngAddressOf = async (picture: ExportedImage): Promise<string> => (
 async function canvasOf(picture: ExportedImage): Promise<HTMLCanvasElement> {
   const size = { width: picture.width * SHARP, height: picture.height * SHARP }
   const canvas = Object.assign(document.createElement('canvas'), size)
-  await paintOn(canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D, picture)
+  const pen = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D
+  pen.drawImage(await decoded(picture.svg, size.width, size.height), 0, 0, size.width, size.height)
   return canvas
 }
 
-/** Fills a canvas with the picture. */
-export async function paintOn(pen: CanvasRenderingContext2D, { svg }: ExportedImage): Promise<void> {
-  const { width, height } = pen.canvas
+/** An SVG as an image that a canvas can paint at this size. */
+export async function decoded(svg: string, width: number, height: number): Promise<HTMLImageElement> {
   const image = new Image(width, height)
   image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
-  try {
-    await image.decode()
-    pen.drawImage(image, 0, 0, width, height)
-  } finally {
-    URL.revokeObjectURL(image.src)
-  }
+  await image.decode().finally(() => URL.revokeObjectURL(image.src))
+  return image
 }

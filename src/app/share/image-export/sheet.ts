@@ -1,4 +1,4 @@
-import { tag } from './markup.ts'
+import { tag, type Values } from './markup.ts'
 
 /** An image under construction: its definitions, and the letters that it uses from each font. */
 export class Sheet {
@@ -8,30 +8,27 @@ export class Sheet {
   /** The image's origin, in screen coordinates. */
   readonly left: number
   readonly top: number
-  #count = 0
-  readonly #known = new Map<string, string>()
+  readonly #ids = new Map<string, string>()
 
   constructor(left: number, top: number) {
     this.left = left
     this.top = top
   }
 
-  /** Keeps something to be referred to, once; the name by which it is. */
-  define(make: (id: string) => string, key: string | null = null): string {
-    const known = key === null ? undefined : this.#known.get(key)
-    if (known !== undefined) return known
-    const id = `d${++this.#count}`
-    if (key !== null) this.#known.set(key, id)
-    this.defs.push(make(id))
-    return id
+  /** Defines an element that others refer to, once. Returns the reference. */
+  define(name: string, values: Values, inside: string): string {
+    const key = tag(name, values, inside)
+    if (!this.#ids.has(key)) {
+      const id = `d${this.#ids.size + 1}`
+      this.#ids.set(key, id)
+      this.defs.push(tag(name, { id, ...values }, inside))
+    }
+    return `url(#${this.#ids.get(key)})`
   }
 
-  /** Clips the content to this box. */
-  clipped(inside: string, box: { x: number; y: number; width: number; height: number; rx?: number }): string {
-    if (inside === '') return ''
-    const rect = tag('rect', { ...box })
-    const id = this.define((name) => tag('clipPath', { id: name }, rect), `clip ${rect}`)
-    return tag('g', { 'clip-path': `url(#${id})` }, inside)
+  /** Clips the content to these shapes. */
+  clipped(inside: string, shapes: string): string {
+    return inside === '' ? '' : tag('g', { 'clip-path': this.define('clipPath', {}, shapes) }, inside)
   }
 
   sets(family: string, text: string): void {

@@ -21,45 +21,41 @@ const SILENT = new Set([
   'script',
 ])
 const GROUPS = new Set(['svg', 'g', 'a'])
-/** A mark's geometry. Values missing from its attributes may come from its style. */
-const PLACES = [
-  'd',
-  'points',
-  'x',
-  'y',
-  'width',
-  'height',
-  'cx',
-  'cy',
-  'r',
-  'rx',
-  'ry',
-  'x1',
-  'y1',
-  'x2',
-  'y2',
-  'pathLength',
-] as const
+/** The attributes that place each kind of shape. */
+const GEOMETRY: Readonly<Record<string, readonly string[]>> = {
+  rect: ['x', 'y', 'width', 'height', 'rx', 'ry'],
+  circle: ['cx', 'cy', 'r'],
+  ellipse: ['cx', 'cy', 'rx', 'ry'],
+  line: ['x1', 'y1', 'x2', 'y2'],
+  path: ['d'],
+  polygon: ['points'],
+  polyline: ['points'],
+}
 
 /** Copies an SVG element of the page into image coordinates, with its styles inlined. */
 export function drawVector(element: Element, sheet: Sheet): string {
   const name = element.tagName.toLowerCase()
+  if (SILENT.has(name) || element.matches('[data-picture="none"]')) return ''
   const style = getComputedStyle(element)
-  if (SILENT.has(name) || style.display === 'none' || element.matches('[data-picture="none"]')) return ''
-  if (GROUPS.has(name)) {
-    const inside = [...element.children].map((child) => drawVector(child, sheet)).join('')
-    return faded(clippedBy(element, inside, sheet), style.opacity)
-  }
-  const matrix = matrixOf(element, sheet)
-  if (matrix === null || style.visibility !== 'visible') return ''
-  const drawn =
-    name === 'text' ? drawLetters(element, style, matrix, sheet) : drawShape(name, element, style, matrix, sheet)
-  return faded(clippedBy(element, drawn, sheet), style.opacity)
+  const { opacity } = style
+  if (opacity === '0' || style.display === 'none') return ''
+  const drawn = GROUPS.has(name)
+    ? [...element.children].map((child) => drawVector(child, sheet)).join('')
+    : drawMark(element, style, sheet)
+  return faded(clippedBy(element, style, drawn, sheet), opacity)
 }
 
-function drawShape(name: string, element: Element, style: CSSStyleDeclaration, matrix: string, sheet: Sheet): string {
-  const places = Object.fromEntries(PLACES.map((place) => [place, placeOf(element, style, place)]))
-  return tag(name, { ...places, transform: matrix, ...lookOf(element, style, sheet) })
+function drawMark(element: Element, style: CSSStyleDeclaration, sheet: Sheet): string {
+  const matrix = matrixOf(element, sheet)
+  if (matrix === null || style.visibility !== 'visible') return ''
+  if (element.tagName === 'text') return drawLetters(element, style, matrix, sheet)
+  return tag(element.tagName, { ...geometryOf(element, style), transform: matrix, ...lookOf(element, style, sheet) })
+}
+
+/** Values missing from a shape's attributes may come from its style. */
+function geometryOf(shape: Element, style: CSSStyleDeclaration): Record<string, string | null> {
+  const places = (GEOMETRY[shape.tagName] ?? []).map((place) => [place, placeOf(shape, style, place)] as const)
+  return { ...Object.fromEntries(places), pathLength: shape.getAttribute('pathLength') }
 }
 
 function placeOf(element: Element, style: CSSStyleDeclaration, place: string): string | null {
@@ -132,8 +128,8 @@ function fillOf(element: Element, css: string, sheet: Sheet): { color: string; o
   const reference = /^url\("?#([^")]+)"?\)/.exec(css)
   if (reference === null) return paintOf(css)
   const target = element.ownerDocument.getElementById(reference[1] ?? '')
-  if (target?.tagName === 'linearGradient') return { color: `url(#${gradientOf(target, sheet)})`, opacity: 1 }
-  return target?.tagName === 'pattern' ? { color: `url(#${patternOf(target, sheet)})`, opacity: 1 } : null
+  if (target?.tagName === 'linearGradient') return { color: gradientOf(target, sheet), opacity: 1 }
+  return target?.tagName === 'pattern' ? { color: patternOf(target, sheet), opacity: 1 } : null
 }
 
 function gradientOf(gradient: Element, sheet: Sheet): string {
@@ -143,7 +139,7 @@ function gradientOf(gradient: Element, sheet: Sheet): string {
     const { color = 'black', opacity = 0 } = paintOf(getComputedStyle(stop).stopColor) ?? {}
     return tag('stop', { offset: stop.getAttribute('offset'), 'stop-color': color, 'stop-opacity': opacity })
   })
-  return sheet.define((id) => tag('linearGradient', { id, ...values }, stops.join('')), `gradient ${gradient.id}`)
+  return sheet.define('linearGradient', values, stops.join(''))
 }
 
 /** Copies a pattern with its styles inlined. It uses the coordinates and matrix of the shape that it fills. */
@@ -153,31 +149,27 @@ function patternOf(pattern: Element, sheet: Sheet): string {
   const inside = [...pattern.children]
     .map((child) => {
       const style = getComputedStyle(child)
-      const places = Object.fromEntries(PLACES.map((place) => [place, child.getAttribute(place)]))
-      return tag(child.tagName, { ...places, ...lookOf(child, style, sheet) })
+      return tag(child.tagName, { ...geometryOf(child, style), ...lookOf(child, style, sheet) })
     })
     .join('')
-  return sheet.define((id) => tag('pattern', { id, ...values }, inside), `pattern ${pattern.id}`)
+  return sheet.define('pattern', values, inside)
 }
 
 /** Within its own clip, and, for a drawing that hides what leaves it, within its box. */
-function clippedBy(element: Element, inside: string, sheet: Sheet): string {
+function clippedBy(element: Element, style: CSSStyleDeclaration, inside: string, sheet: Sheet): string {
   if (inside === '') return ''
-  const style = getComputedStyle(element)
   const reference = /^url\("?#([^")]+)"?\)/.exec(style.clipPath)
   const path = reference === null ? null : element.ownerDocument.getElementById(reference[1] ?? '')
-  const matrix = matrixOf(element, sheet)
+  const matrix = path && matrixOf(element, sheet)
   if (path !== null && matrix !== null) {
-    const shapes = [...path.children].map((child) => {
-      const places = Object.fromEntries(PLACES.map((place) => [place, child.getAttribute(place)]))
-      return tag(child.tagName, { ...places, transform: matrix })
-    })
-    const id = sheet.define((name) => tag('clipPath', { id: name }, shapes.join('')))
-    return tag('g', { 'clip-path': `url(#${id})` }, inside)
+    const shapes = [...path.children].map((child) =>
+      tag(child.tagName, { ...geometryOf(child, getComputedStyle(child)), transform: matrix }),
+    )
+    return sheet.clipped(inside, shapes.join(''))
   }
   if (element.tagName !== 'svg' || style.overflow === 'visible') return inside
   const { left, top, width, height } = element.getBoundingClientRect()
-  return sheet.clipped(inside, { x: left - sheet.left, y: top - sheet.top, width, height })
+  return sheet.clipped(inside, tag('rect', { x: left - sheet.left, y: top - sheet.top, width, height }))
 }
 
 /** The matrix from a mark's coordinates to the image's. Null if the mark is not on screen. */

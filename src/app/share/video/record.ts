@@ -1,9 +1,9 @@
 import type { Micros } from '../../../base/units.ts'
 import { type Clip, CLIP_FORMATS, clipProblem, instantsOf } from '../../../features/run/clip.ts'
-import type { ExportedImage } from '../image-export/draw.ts'
-import { paintOn } from '../image-export/png.ts'
+import { drawImage, type ExportedImage } from '../image-export/draw.ts'
 import { canEncode, whyNoEncoder } from './codecs.ts'
 import type { Encoder } from './encoder.ts'
+import { type Frame, Strip } from './strip.ts'
 import { inStudio } from './studio.ts'
 
 export interface Watcher {
@@ -47,29 +47,44 @@ export async function record(
   const sheet = Object.assign(canvas ?? document.createElement('canvas'), { width, height })
   const pen = sheet.getContext('2d', { alpha: false, willReadFrequently: true }) as CanvasRenderingContext2D
   const encoder = await encoderFor(format, pen)
+  const ready: Frame[] = []
+  const encodeNext = async (): Promise<void> => {
+    const frame = ready.shift()
+    if (frame === undefined) return
+    frame(pen)
+    await encoder.add()
+  }
   try {
     await inStudio(caption, async (studio) => {
+      let strip = new Strip(studio.root)
       let done = 0
       let repeats = 0
       let last = ''
+      const addFrame: Camera['shoot'] = async (at, title) => {
+        repeats = title !== undefined && last === `${at} ${title}` ? repeats + 1 : 0
+        last = `${at} ${title}`
+        if (repeats >= STILL_SECONDS * fps) return strip.repeat()
+        await studio.show(at, 1_000 / fps, title)
+        if (done === 0) await studio.settle()
+        strip.add()
+      }
       const shoot: Camera['shoot'] = async (at, title) => {
         if (done >= mostSeconds * fps)
           throw new Error(`the ${format} would last over ${mostSeconds} s; remove some actions`)
-        repeats = title !== undefined && last === `${at} ${title}` ? repeats + 1 : 0
-        last = `${at} ${title}`
-        if (repeats < STILL_SECONDS * fps) {
-          await studio.show(at, 1_000 / fps, title)
-          if (done === 0) await studio.settle()
-          await paintOn(pen, await studio.draw(''))
-        }
-        await encoder.add()
+        // An earlier frame is encoded while this one waits for the engine and the page.
+        await Promise.all([addFrame(at, title), encodeNext()])
         done++
+        if (!strip.isFull) return
+        ready.push(...(await strip.frames(sheet)))
+        strip = new Strip(studio.root)
       }
       const hold: Camera['hold'] = async (at, title, ms) => {
         for (let frame = 0; frame < (ms * fps) / 1_000; frame++) await shoot(at, title)
       }
       await film({ shoot, hold })
+      ready.push(...(await strip.frames(sheet)))
     })
+    while (ready.length > 0) await encodeNext()
   } catch (error) {
     await encoder.cancel?.()
     throw error
@@ -89,5 +104,5 @@ export const recordStill = (title: string, caption?: string, at?: Micros): Promi
   inStudio(caption, async (studio) => {
     if (at !== undefined) await studio.show(at, 0)
     await studio.settle()
-    return await studio.draw(title)
+    return await drawImage(studio.root, title, 0)
   })

@@ -1,8 +1,8 @@
 import type { Micros } from '../../../base/units.ts'
 import { captionProblem } from '../../../features/run/clip.ts'
+import { fontLoaded } from '../../../ui/stage/text/measure.ts'
 import { READ_MS } from '../../frame/caption/caption.ts'
 import { filmCaption } from '../../frame/caption/film-caption.tsx'
-import { drawImage, type ExportedImage } from '../image-export/draw.ts'
 import { BUSY_TABLE, finished } from '../image-export/finished.ts'
 import { addStamp, damageOnPage } from '../image-export/stamp.ts'
 import { painted } from '../../core/worker/wait-for-frame.ts'
@@ -16,11 +16,11 @@ import './studio.css'
 
 /** The page's stage at 1280 × 720 with a caption, whatever the window. */
 export interface Studio {
+  root: HTMLElement
   /** Shows an instant, `ms` of video after the frame before. A `title` replaces the caption at once, and its second line the hint. */
   show(at: Micros, ms: number, title?: string): Promise<void>
   /** Ends all transitions, and shows the newest caption. */
   settle(): Promise<void>
-  draw(title: string): Promise<ExportedImage>
 }
 
 let isInUse = false
@@ -50,9 +50,11 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
     await painted()
   }
   try {
+    await fontLoaded()
     await restamp()
     await painted()
     return await work({
+      root,
       async show(at, ms, title) {
         await set.seek(at)
         // A change of settings starts the table's runs again, and an answer has runs of its own.
@@ -61,6 +63,7 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
         await clock.advance(ms)
         caption.retitle(title)
         caption.advance(ms)
+        fitTable(root)
       },
       async settle() {
         await finished(
@@ -69,10 +72,7 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
         )
         await clock.settle()
         caption.advance(SETTLE_MS)
-      },
-      draw(title) {
         fitTable(root)
-        return drawImage(root, title, 0)
       },
     })
   } finally {
