@@ -39,8 +39,8 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   const wanted = isElle ? null : readModel(options.model)
   const level = readLevel(options.level)
   if ('transactions' in history) {
-    if (wanted !== null || maxSteps !== undefined)
-      throw new BadInput(`--${wanted === null ? 'max-steps' : 'model'}: ${title} has transactions, which take --level`)
+    if (wanted !== null) throw new BadInput(`--model: ${title} has transactions, which take --level`)
+    if (maxSteps !== undefined) throw new BadInput(`--max-steps: ${title} has transactions, which take --level`)
     const first = options.initial === undefined ? null : readFirstValues(options.initial, history.transactions)
     if (first?.ok === false) throw new BadInput(`--initial: ${first.error}`)
     const judged = judgeTransactions(history.transactions, first?.value)

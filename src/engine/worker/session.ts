@@ -122,7 +122,7 @@ export class Session {
       this.#post({ type: 'strode', run, by, stride: this.#comparer?.stride(from, by) ?? null })
     } else if (message.type === 'ask' || 'turn' in message) {
       if (this.#timeline !== null && message.run >= this.#run) this.#takeOf(this.#timeline, message)
-    } else this.#begin(message)
+    } else this.#beginJob(message)
   }
 
   #takeOf(timeline: Timeline, message: OfRun): void {
@@ -179,7 +179,7 @@ export class Session {
     })
   }
 
-  #begin(message: JobMessage): void {
+  #beginJob(message: JobMessage): void {
     this.#await(beginJob(message, { labs: this.#labs, clock: this.#clock, post: this.#post }), (job) => {
       this.#comparer = job.comparer ?? null
       this.#task = { type: 'job', job }
