@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { jsonIn } from '../base/formats/json.ts'
 import { hashString } from '../base/hash.ts'
 import type { Kept } from './kept.ts'
 import { type Place, readAll, readText, writeText } from './storage.ts'
@@ -70,17 +71,9 @@ const mainKey = (key: string): string => key.replace(/(\.(spare|opened))+$/, '')
 function addUnread(place: Place, key: string, text: string): void {
   if (readText(place, key) === null) return void writeText(place, key, text)
   // Preferences are plain words, and this browser's own stay.
-  if (typeof parsed(text) !== 'object' || readText(place, key) === text) return
+  if (typeof jsonIn(text) !== 'object' || readText(place, key) === text) return
   let waiting = mainKey(key) + OPENED
   // An earlier backup may still be waiting.
   while ((readText(place, waiting) ?? text) !== text) waiting += OPENED
   writeText(place, waiting, text)
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }

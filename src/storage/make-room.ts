@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { jsonIn } from '../base/formats/json.ts'
 import { type Place, readAll, readText, writeText } from './storage.ts'
 import { whenRefused } from './stored-value.ts'
 import { useTrouble } from './trouble.ts'
@@ -30,10 +31,6 @@ const hasRoom = (place: Place, characters: number): boolean =>
 
 /** Empty unless all of the list is readable, so that unreadable data stays untouched. */
 function versionsIn(text: string): Version[] {
-  try {
-    const json = JSON.parse(text) as Version[]
-    return v.is(v.array(versionSchema), json) ? json : []
-  } catch {
-    return []
-  }
+  const json = jsonIn(text) as Version[]
+  return v.is(v.array(versionSchema), json) ? json : []
 }

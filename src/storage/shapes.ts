@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot'
+import { isMapping } from '../base/formats/json.ts'
 
 /** The names that lead to a part, such as `['drafts', 'Echo']`. */
 export type Path = readonly string[]
@@ -21,9 +22,6 @@ export interface Shape<T> {
 }
 
 export const isSameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
-
-/** valibot's own objects and records also accept arrays. */
-const isObject = (json: unknown): json is Record<string, unknown> => v.is(v.object({}), json) && !Array.isArray(json)
 
 /** A three-way merge. `stored` may be anything. */
 export function merged<T>(shape: Shape<T>, stored: unknown, base: T, mine: T, path: Path, on: OnReplaced): unknown {
@@ -93,7 +91,7 @@ export function record<T>(shape: Shape<T>): Shape<Readonly<Record<string, T>>> {
   const entriesOf = <E>(json: Readonly<Record<string, E>> = {}) => new Map(Object.entries(json))
   return {
     empty: {},
-    fits: isObject,
+    fits: isMapping,
     read: (json) =>
       Object.fromEntries(
         Object.entries(json as object).flatMap(([name, one]) => (shape.fits(one) ? [[name, shape.read(one)]] : [])),
@@ -129,7 +127,7 @@ export function fields<T extends object>(shapes: { [K in keyof T]-?: Shape<T[K]>
     Object.fromEntries(names.map((name) => [name, value(name)]).filter(([, one]) => one !== undefined)) as T
   return {
     empty: each((name) => shapeOf(name).empty),
-    fits: (json) => isObject(json) && json['format'] === format,
+    fits: (json) => isMapping(json) && json['format'] === format,
     read: (json) =>
       each((name) => {
         const field = (json as T)[name]

@@ -6,3 +6,7 @@ export function jsonIn(text: string): unknown {
     return undefined
   }
 }
+
+/** Whether a value has named fields, as a JSON object or a YAML mapping has. A list does not. */
+export const isMapping = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

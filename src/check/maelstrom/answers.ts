@@ -1,5 +1,6 @@
+import { isMapping } from '../../base/formats/json.ts'
 import type { Call, Entry, Wrong } from './history.ts'
-import { brief, entriesIn, isBody, listIn, parseBody, shorten, typeOf } from './json.ts'
+import { brief, entriesIn, listIn, parseBody, shorten, typeOf } from './json.ts'
 
 export const WORKLOADS = [
   'echo',
@@ -24,7 +25,7 @@ interface Field {
 
 const isList = (value: unknown): boolean => value === null || Array.isArray(value)
 const isMapOf = (value: unknown, fits: (item: unknown) => boolean): boolean =>
-  value === null || (isBody(value) && Object.values(value).every(fits))
+  value === null || (isMapping(value) && Object.values(value).every(fits))
 const isPair = (pair: unknown): boolean => Array.isArray(pair) && pair.length === 2 && Number.isInteger(pair[0])
 
 const any = (name: string): Field => ({ name, expected: 'a value', fits: (value) => value !== undefined })

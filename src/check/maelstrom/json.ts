@@ -1,8 +1,7 @@
+import { isMapping } from '../../base/formats/json.ts'
+
 /** The body of a Maelstrom message. */
 export type Body = Readonly<Record<string, unknown>>
-
-export const isBody = (value: unknown): value is Body =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Matches texts, and numbers with their fraction and exponent. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
@@ -19,7 +18,7 @@ const keepExact = (token: string): string =>
 export function parseBody(text: string): Body {
   try {
     const value: unknown = JSON.parse(/\d{16}/.test(text) ? text.replaceAll(TOKEN, keepExact) : text)
-    return isBody(value) ? value : {}
+    return isMapping(value) ? value : {}
   } catch {
     return {}
   }
@@ -38,4 +37,4 @@ export const typeOf = (body: Body): string => (typeof body['type'] === 'string' 
 /** Go writes an empty list as null, and Maelstrom accepts that. */
 export const listIn = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 
-export const entriesIn = (value: unknown): [string, unknown][] => (isBody(value) ? Object.entries(value) : [])
+export const entriesIn = (value: unknown): [string, unknown][] => (isMapping(value) ? Object.entries(value) : [])

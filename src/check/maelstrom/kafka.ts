@@ -1,5 +1,6 @@
+import { isMapping } from '../../base/formats/json.ts'
 import { type Call, succeeded, type Wrong } from './history.ts'
-import { brief, entriesIn, isBody, listIn } from './json.ts'
+import { brief, entriesIn, listIn } from './json.ts'
 
 type Pair = readonly [offset: number, message: unknown]
 
@@ -69,7 +70,7 @@ function sendsProblem(sends: readonly Call[], logs: Logs): string | null {
 
 /** The offset that a poll asked for, or else the first that it got. */
 function startOf({ request: { offsets } }: Call, key: string, pairs: readonly Pair[]): number {
-  const asked = isBody(offsets) ? offsets[key] : undefined
+  const asked = isMapping(offsets) ? offsets[key] : undefined
   return typeof asked === 'number' ? asked : (pairs[0]?.[0] ?? 0)
 }
 

@@ -1,5 +1,5 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
-import { isMapping } from '../../features/start/rows.ts'
+import { isMapping } from '../../base/formats/json.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import { decoded } from '../page-server.ts'
 import { expectMethod, HttpError, readJson, respond } from './http.ts'

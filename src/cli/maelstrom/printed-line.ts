@@ -1,6 +1,6 @@
-import { jsonIn } from '../../base/formats/json.ts'
+import { isMapping, jsonIn } from '../../base/formats/json.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
-import { type Body, brief, isBody, shorten } from '../../check/maelstrom/json.ts'
+import { type Body, brief, shorten } from '../../check/maelstrom/json.ts'
 
 export interface Printed {
   src: string
@@ -20,7 +20,8 @@ export function readPrinted(line: string, exists: (id: string) => boolean): Resu
     if (/\}\s*\{/.test(line)) return wrong('several messages without a newline between them')
     return wrong('a line that is not JSON (logs belong on standard error)')
   }
-  if (!isBody(value) || !isBody(value['body'])) return wrong('a line that is not an object with src, dest and body')
+  if (!isMapping(value) || !isMapping(value['body']))
+    return wrong('a line that is not an object with src, dest and body')
   const { src, dest, body } = value
   if (typeof dest !== 'string' || !exists(dest)) return wrong(`a message to the unknown dest ${brief(dest)}`)
   if (typeof src !== 'string' || !exists(src)) return wrong(`a message from the unknown src ${brief(src)}`)

@@ -1,5 +1,5 @@
+import { isMapping } from '../../base/formats/json.ts'
 import { fail, type Result } from '../../base/result.ts'
-import { isMapping } from '../../features/start/rows.ts'
 import type { SurveyPlan } from '../../features/survey/plan.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
 import { optionsProblem } from '../options-problem.ts'

@@ -1,8 +1,8 @@
+import { isMapping } from '../../base/formats/json.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { findName, tidyName } from './own-names.ts'
 import {
   foundText,
-  isMapping,
   MOST_SERVERS,
   oneOf,
   pairsOf,

@@ -30,9 +30,6 @@ export const oneOf = (path: PlanProblem['path'], known: readonly string[], found
   text: `expected one of ${known.join(', ')}, ${foundText(found)}`,
 })
 
-export const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 /** Each two sites, with their name in a file. */
 export const pairsOf = (sites: readonly { name: string }[]): { a: number; b: number; key: string }[] =>
   sites.flatMap((one, a) => sites.flatMap(({ name }, b) => (a < b ? [{ a, b, key: `${one.name} - ${name}` }] : [])))

@@ -1,6 +1,7 @@
+import { isMapping } from '../../base/formats/json.ts'
 import { formatDuration, type Micros, MS, parseDuration } from '../../base/units.ts'
 import { findName } from './own-names.ts'
-import { foundText, isMapping, oneOf, pairsOf, type PlanProblem } from './plan-problem.ts'
+import { foundText, oneOf, pairsOf, type PlanProblem } from './plan-problem.ts'
 import type { SitePlan } from './plan.ts'
 
 /** A text with its unit. The library also takes microseconds. */

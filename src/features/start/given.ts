@@ -1,7 +1,8 @@
+import { isMapping } from '../../base/formats/json.ts'
 import { splitIndexHead } from '../../base/typed/index-head.ts'
 import { quoted, readLines } from '../../base/typed/lines.ts'
 import type { ProcessId } from '../../kernel/types.ts'
-import { areNamed, checkColumns, isMapping, readRows, type Row, type RowForm, splitRow, typedText } from './rows.ts'
+import { areNamed, checkColumns, readRows, type Row, type RowForm, splitRow, typedText } from './rows.ts'
 import { isNumbered, oneOfServers, ServerNames } from './server-names.ts'
 
 export interface StartNote {

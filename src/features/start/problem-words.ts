@@ -1,6 +1,7 @@
+import { isMapping } from '../../base/formats/json.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Given, StartRefusal } from './given.ts'
-import { isMapping, typedText } from './rows.ts'
+import { typedText } from './rows.ts'
 import type { StartModel, StartViolation } from './start-model.ts'
 
 /** A broken invariant in the user's own names: `a (n2)`. */

@@ -1,7 +1,5 @@
+import { isMapping } from '../../base/formats/json.ts'
 import { cellsOf, type Listener, quoted, readLines, ROLE } from '../../base/typed/lines.ts'
-
-export const isMapping = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Any value of a file as it would be typed. `between` separates the rows of a mapping or of a list of rows. */
 export function typedText(value: unknown, between = '; '): string {

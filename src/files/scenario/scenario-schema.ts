@@ -1,6 +1,6 @@
 import * as v from 'valibot'
+import { isMapping } from '../../base/formats/json.ts'
 import { list, pair } from '../shape/list.ts'
-import { isMapping } from '../../features/start/rows.ts'
 import { checkWith, fields, type Shaped } from '../shape/shape.ts'
 import { languageFields } from './language/schema.ts'
 import { MOST_EXPECTATIONS, MOST_PARTS } from './limits.ts'

@@ -1,5 +1,6 @@
 import { distance } from 'fastest-levenshtein'
 import * as v from 'valibot'
+import { isMapping } from '../../base/formats/json.ts'
 import { equivalentText } from '../../base/typed/other-names.ts'
 import { foundText, type Path } from './path.ts'
 
@@ -40,12 +41,10 @@ export function checkWith<const S extends v.GenericSchema>(
   value: unknown,
   kind = 'a scenario',
 ): Shaped<v.InferOutput<S>> {
-  if (!isPlain(value)) return { ok: false, problem: { path: [], why: `expected ${kind}, found ${foundText(value)}` } }
+  if (!isMapping(value)) return { ok: false, problem: { path: [], why: `expected ${kind}, found ${foundText(value)}` } }
   const result = v.safeParse(schema, value)
   return result.success ? { ok: true, value: result.output } : { ok: false, problem: problemOf(cause(result.issues)) }
 }
-
-const isPlain = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
 
 type Issue = v.BaseIssue<unknown>
 

@@ -1,3 +1,4 @@
+import { isMapping } from '../../base/formats/json.ts'
 import {
   assemble,
   type Composite,
@@ -5,7 +6,6 @@ import {
   type Field,
   isMap,
   isMissing,
-  isObject,
   MAX_DEPTH,
   type Path,
   pathText,
@@ -48,7 +48,7 @@ const SCALARS: Readonly<Record<string, readonly [string, (value: unknown) => boo
 }
 
 function expected(path: Path, what: string, value: unknown): never {
-  const found = Array.isArray(value) ? 'a list' : isObject(value) ? 'an object' : String(value).slice(0, 40)
+  const found = Array.isArray(value) ? 'a list' : isMapping(value) ? 'an object' : String(value).slice(0, 40)
   throw new Misfit(path, `expected ${what}, found ${typeof value === 'string' ? `“${found}”` : found}`)
 }
 
@@ -67,7 +67,7 @@ function single(checker: Checker, name: string, value: unknown, path: Path, dept
     if (!Array.isArray(value) || value.length !== fields.length) expected(path, `a list of ${fields.length}`, value)
     return fields.map((one, i) => fieldValue(checker, one, value[i], kind === 'entry' ? path : [...path, i], depth))
   }
-  if (!isObject(value)) expected(path, 'an object', value)
+  if (!isMapping(value)) expected(path, 'an object', value)
   if (kind === 'record') return record(checker, type, value, path, depth)
   const chosen = fields.find((one) => one.name === value['type'])
   if (chosen !== undefined) return single(checker, chosen.type, value, path, depth + 1)
@@ -103,6 +103,6 @@ function fieldValue(checker: Checker, field: Field, value: unknown, path: Path, 
     return Array.isArray(value)
       ? Array.from(value, (part, i) => one(part, [...path, i]))
       : expected(path, 'a list', value)
-  if (!isObject(value)) expected(path, 'an object', value)
+  if (!isMapping(value)) expected(path, 'an object', value)
   return Object.fromEntries(Object.entries(value).map((entry) => one(entry, [...path, entry[0]]) as [string, unknown]))
 }

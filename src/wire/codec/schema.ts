@@ -45,9 +45,6 @@ export type Path = readonly (string | number)[]
 
 export type Plain = Record<string, unknown>
 
-export const isObject = (value: unknown): value is Plain =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 /** Bytes that belong together. An encoded message is a list of them. */
 export interface Piece {
   readonly bytes: Uint8Array | readonly number[]

@@ -1,12 +1,5 @@
-import {
-  type Composite,
-  type Field,
-  isObject,
-  MAX_DEPTH,
-  type Plain,
-  type Schema,
-  WHOLE_LIMIT,
-} from '../codec/schema.ts'
+import { isMapping } from '../../base/formats/json.ts'
+import { type Composite, type Field, MAX_DEPTH, type Plain, type Schema, WHOLE_LIMIT } from '../codec/schema.ts'
 
 /** A TLV type is one byte. */
 const MAX_FIELDS = 255
@@ -23,7 +16,7 @@ const isAlike = (values: readonly unknown[]): boolean => new Set(values.map(kind
  */
 export function inferSchema(value: unknown): Schema {
   const types: Record<string, Composite> = {}
-  const root = isObject(value) ? recordOf(types, [value], 0) : boxOf(types, [value], 0)
+  const root = isMapping(value) ? recordOf(types, [value], 0) : boxOf(types, [value], 0)
   return { ...types, Envelope: root as Composite }
 }
 
@@ -75,7 +68,7 @@ function shapeOf(types: Types, all: readonly unknown[], depth: number): Omit<Fie
 function typeOf(types: Types, values: readonly unknown[], depth: number): string | null {
   const [first] = values
   if (Array.isArray(first)) return named(types, boxOf(types, values, depth))
-  if (isObject(first)) return named(types, recordOf(types, values as Plain[], depth))
+  if (isMapping(first)) return named(types, recordOf(types, values as Plain[], depth))
   if (typeof first !== 'number') return typeof first === 'boolean' ? 'bool' : 'string'
   const numbers = values as number[]
   if (!numbers.every(Number.isFinite)) throw new NoSchema('a number is too large for a double')

@@ -1,6 +1,6 @@
+import { isMapping } from '../../../base/formats/json.ts'
 import { listText } from '../../../features/conditions/condition-names.ts'
 import type { FieldKind, Requests, RequestTypes } from '../../../features/definition/parts/verb.ts'
-import { isMapping } from '../../../features/start/rows.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { firstProblem } from '../../shape/first-problem.ts'
 import { foundText } from '../../shape/path.ts'

@@ -1,3 +1,5 @@
+import { isMapping, jsonIn } from '../../../base/formats/json.ts'
+
 /** A field of a message as a form shows it. Fields of an object inside have a path: `request.client`. */
 export interface FormField {
   path: string
@@ -32,7 +34,7 @@ export function readForm(
       Object.entries(part).map(([name, value]: [string, unknown]) => {
         const path = `${before}${name}`
         const text = typed[path]
-        if (text === undefined) return [name, isRecord(value) ? read(value, `${path}.`) : value]
+        if (text === undefined) return [name, isMapping(value) ? read(value, `${path}.`) : value]
         const found = readValue(value, text)
         if ('problem' in found) problems[path] = found.problem
         return [name, 'problem' in found ? value : found.value]
@@ -42,21 +44,15 @@ export function readForm(
   return Object.keys(problems).length > 0 ? { problems } : { message: changed }
 }
 
-const isRecord = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
 /** Parses the text as the same type as the previous value. */
 function readValue(before: unknown, text: string): { value: unknown } | { problem: string } {
   if (typeof before === 'string') return { value: text }
   if (typeof before === 'boolean') return { value: text === 'yes' }
   if (typeof before === 'number') return readNumber(before, text)
-  try {
-    const value: unknown = JSON.parse(text)
-    const wrong = shapeProblem(before, value, 'it')
-    return wrong === null ? { value } : { problem: wrong }
-  } catch {
-    return { problem: `Expected JSON like ${JSON.stringify(before)}` }
-  }
+  const value = jsonIn(text)
+  if (value === undefined) return { problem: `Expected JSON like ${JSON.stringify(before)}` }
+  const wrong = shapeProblem(before, value, 'it')
+  return wrong === null ? { value } : { problem: wrong }
 }
 
 function readNumber(before: number, text: string): { value: number } | { problem: string } {
@@ -77,8 +73,8 @@ function shapeProblem(before: unknown, value: unknown, name: string): string | n
     if (before.length === 0 && value.length > 0) return `Expected ${name} to stay empty`
     return firstOf(value.map((item, i) => shapeProblem(before[Math.min(i, before.length - 1)], item, `item ${i + 1}`)))
   }
-  if (isRecord(before)) {
-    if (!isRecord(value)) return `Expected ${name} to be an object`
+  if (isMapping(before)) {
+    if (!isMapping(value)) return `Expected ${name} to be an object`
     const names = Object.keys(before).toSorted().join(', ')
     if (Object.keys(value).toSorted().join(', ') !== names) return `Expected ${name} to have the fields ${names}`
     return firstOf(Object.entries(before).map(([key, one]) => shapeProblem(one, (value as Plain)[key], key)))
