@@ -29,6 +29,7 @@ export { word } from '../base/murmur/u64.ts'
 export { utf8 as encodeUtf8 } from '../base/murmur/utf8.ts'
 export { type Distribution, draw, Random, sample, stream } from '../base/random.ts'
 export { fail, ok, type Result } from '../base/result.ts'
+export { shorten } from '../base/text/shorten.ts'
 export { parseDelay, parseWhole } from '../base/typed/amounts.ts'
 export { unquoted } from '../base/typed/quotes.ts'
 export {

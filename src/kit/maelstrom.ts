@@ -10,5 +10,5 @@ export {
   type Request,
   statusOf,
 } from '../check/maelstrom/history.ts'
-export { type Body, brief, jsonOf, parseBody, shorten, typeOf } from '../check/maelstrom/json.ts'
+export { type Body, brief, jsonOf, parseBody, typeOf } from '../check/maelstrom/json.ts'
 export { judge } from '../check/maelstrom/judge.ts'

@@ -1,6 +1,7 @@
+import { shorten } from '../../base/text/shorten.ts'
 import { isMapping } from '../../base/formats/json.ts'
 import type { Call, Entry, Wrong } from './history.ts'
-import { brief, entriesIn, listIn, parseBody, shorten, typeOf } from './json.ts'
+import { brief, entriesIn, listIn, parseBody, typeOf } from './json.ts'
 
 export const WORKLOADS = [
   'echo',

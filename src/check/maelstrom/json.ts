@@ -1,3 +1,4 @@
+import { shorten } from '../../base/text/shorten.ts'
 import { isMapping } from '../../base/formats/json.ts'
 
 /** The body of a Maelstrom message. */
@@ -25,9 +26,6 @@ export function parseBody(text: string): Body {
 }
 
 export const jsonOf = (value: unknown): string => (JSON.stringify(value) ?? 'nothing').replaceAll(MARKED, '$1')
-
-export const shorten = (text: string, most: number): string =>
-  text.length <= most ? text : `${text.slice(0, most - 1)}…`
 
 /** A value for a sentence. */
 export const brief = (value: unknown): string => shorten(jsonOf(value), 60)

@@ -1,4 +1,4 @@
-import { shorten } from '../../check/maelstrom/json.ts'
+import { shorten } from '../../base/text/shorten.ts'
 
 /** As many as Maelstrom prints. */
 const SHOWN_LINES = 32

@@ -1,6 +1,7 @@
+import { shorten } from '../../base/text/shorten.ts'
 import { isMapping, jsonIn } from '../../base/formats/json.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
-import { type Body, brief, shorten } from '../../check/maelstrom/json.ts'
+import { type Body, brief } from '../../check/maelstrom/json.ts'
 
 export interface Printed {
   src: string

@@ -1,3 +1,4 @@
+import { shorten } from '../../../base/text/shorten.ts'
 import { conform, Misfit } from '../../../wire/codec/conform.ts'
 import { encode, encodeJson } from '../../../wire/codec/encode.ts'
 import {
@@ -124,8 +125,7 @@ export function shortText(value: unknown): string {
   if (Array.isArray(value))
     return value.length === 0 ? 'none' : `${value.length} ${value.length === 1 ? 'item' : 'items'}`
   if (typeof value === 'object' && value !== null) return '{…}'
-  const text = value === '' ? '""' : String(value)
-  return text.length > 16 ? `${text.slice(0, 15)}…` : text
+  return shorten(value === '' ? '""' : String(value), 16)
 }
 
 export const characterOf = (byte: number): string => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '·')

@@ -1,5 +1,5 @@
-import type { ProcessId } from '../../../kit/index.ts'
-import { type Body, jsonOf, parseBody, shorten, typeOf } from '../../../kit/maelstrom.ts'
+import { type ProcessId, shorten } from '../../../kit/index.ts'
+import { type Body, jsonOf, parseBody, typeOf } from '../../../kit/maelstrom.ts'
 
 export interface Message {
   readonly type: string

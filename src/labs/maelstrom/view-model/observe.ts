@@ -1,5 +1,5 @@
-import { type Seen, shownBy, type Window, type World } from '../../../kit/index.ts'
-import { brief, shorten } from '../../../kit/maelstrom.ts'
+import { type Seen, shorten, shownBy, type Window, type World } from '../../../kit/index.ts'
+import { brief } from '../../../kit/maelstrom.ts'
 import { monitors } from '../checks/monitors.ts'
 import { messageText } from '../protocol/messages.ts'
 import type { Line } from '../protocol/state.ts'

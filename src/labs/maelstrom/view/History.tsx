@@ -1,5 +1,4 @@
-import { plural } from '../../../kit/index.ts'
-import { shorten } from '../../../kit/maelstrom.ts'
+import { plural, shorten } from '../../../kit/index.ts'
 import {
   type Box,
   Bubble,

@@ -1,5 +1,4 @@
-import { type Flying, type JudgedAnswer, type ProcessId, who } from '../../../kit/index.ts'
-import { shorten } from '../../../kit/maelstrom.ts'
+import { type Flying, type JudgedAnswer, type ProcessId, shorten, who } from '../../../kit/index.ts'
 import {
   Bubble,
   Card,

@@ -1,4 +1,4 @@
-import { shorten } from '../../../kit/maelstrom.ts'
+import { shorten } from '../../../kit/index.ts'
 import { type Box, Card, textWidth, useScene } from '../../../ui/index.ts'
 import type { NodeView } from '../view-model/view-types.ts'
 

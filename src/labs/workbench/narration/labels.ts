@@ -1,3 +1,4 @@
+import { shorten } from '../../../kit/index.ts'
 import type { ProgramMessage } from '../../../kit/programs.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'
 
@@ -30,10 +31,8 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 }
 
 /** A value in at most `most` characters. */
-export function short(value: unknown, most = 40): string {
-  const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? 'nothing')
-  return text.length <= most ? text : `${text.slice(0, most - 1)}…`
-}
+export const short = (value: unknown, most = 40): string =>
+  shorten(typeof value === 'string' ? value : (JSON.stringify(value) ?? 'nothing'), most)
 
 /** Like `short`, but a string keeps its quotes, so that 5 and "5" look different. */
 export const asJson = (value: unknown): string => short(JSON.stringify(value))

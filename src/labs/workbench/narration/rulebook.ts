@@ -1,4 +1,4 @@
-import type { Rulebook } from '../../../kit/index.ts'
+import { type Rulebook, shorten } from '../../../kit/index.ts'
 import type { Workbench } from '../types.ts'
 import { viewServer } from '../view-model/observe.ts'
 
@@ -10,10 +10,8 @@ export const rulebook: Rulebook<Workbench> = {
   variables(world, id) {
     const { fields, disk } = viewServer(world, id)
     return [
-      ...fields.map(({ name, text }) => ({ name, value: shortened(text), kept: 'memory' as const })),
-      { name: 'saved', value: shortened(disk ?? 'nothing'), kept: 'disk' },
+      ...fields.map(({ name, text }) => ({ name, value: shorten(text, LONGEST), kept: 'memory' as const })),
+      { name: 'saved', value: shorten(disk ?? 'nothing', LONGEST), kept: 'disk' },
     ]
   },
 }
-
-const shortened = (text: string): string => (text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text)

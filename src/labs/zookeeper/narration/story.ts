@@ -7,6 +7,7 @@ import {
   type ProcessId,
   say,
   type Sentence,
+  shorten,
   who,
   type World,
 } from '../../../kit/index.ts'
@@ -20,7 +21,7 @@ import type { Note, Zoo } from '../types.ts'
 import { clientState, holdersOf, newerThan } from '../view-model/states.ts'
 import { FACT } from './facts.ts'
 import { requestWords } from './request-words.ts'
-import { changeText, EVENT_TEXTS, operationText, resultText, shorten, shortPath } from './words.ts'
+import { changeText, EVENT_TEXTS, operationText, resultText, shortPath } from './words.ts'
 
 export function story(event: Event<Zoo>, world: World<Zoo>): Sentence | null {
   if (event.type === 'completed') return outcomeSentence(event.process, event.outcome, world)

@@ -1,4 +1,4 @@
-import { byType, type LaneStyle, type ProcessId, who, type World } from '../../../kit/index.ts'
+import { byType, type LaneStyle, type ProcessId, shorten, who, type World } from '../../../kit/index.ts'
 import type { Operation, Outcome } from '../protocol/client/state.ts'
 import { commandOf } from '../protocol/console/parse.ts'
 import { nameOf, sequenceOf } from '../protocol/data/paths.ts'
@@ -9,9 +9,6 @@ import type { CreateSession, Message } from '../protocol/messages.ts'
 import { isServing } from '../protocol/server/state.ts'
 import type { Zoo } from '../types.ts'
 import { serverState } from '../view-model/states.ts'
-
-export const shorten = (text: string, most: number): string =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text
 
 /** A path without the GUID and the zeros of a sequential znode: `/lock/lock-2`. */
 export const shortPath = (path: string): string =>

@@ -1,5 +1,4 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
-import { shorten } from '../narration/words.ts'
+import { type ProcessId, shorten, type World } from '../../../kit/index.ts'
 import { RECIPE_PATHS } from '../protocol/client/client.ts'
 import { aclText, OPEN_ACL } from '../protocol/data/acl.ts'
 import { childOf, nameOf, parentOf, sequenceOf } from '../protocol/data/paths.ts'

@@ -1,6 +1,5 @@
-import { castOf, who } from '../../../kit/index.ts'
+import { castOf, shorten, who } from '../../../kit/index.ts'
 import { Label, memoByValue, type Mood, Person, Server, StatusBadge, type Wording } from '../../../ui/index.ts'
-import { shorten } from '../narration/words.ts'
 import { counterOf } from '../protocol/data/zxid.ts'
 import type { ClientView } from '../view-model/view-types.ts'
 import { connectionText } from './describe.ts'

@@ -1,4 +1,5 @@
 import { useId } from 'react'
+import { shorten } from '../../../../base/text/shorten.ts'
 import type { Point } from '../../../../base/space-time/plane.ts'
 import type { Finding } from '../../../../check/transactions/finding.ts'
 
@@ -33,7 +34,7 @@ export function CyclePicture({ edges }: { edges: Finding['edges'] }) {
           <g key={from} data-kind={kind}>
             <path className="cycle-way" d={path} markerEnd={`url(#${id})`} />
             <text x={label.x} y={label.y} textAnchor={label.anchor}>
-              {kind} {key !== null && clip(key)}
+              {kind} {key !== null && shorten(key, 10)}
             </text>
           </g>
         )
@@ -47,8 +48,6 @@ export function CyclePicture({ edges }: { edges: Finding['edges'] }) {
     </svg>
   )
 }
-
-const clip = (key: string): string => (key.length > 10 ? `${key.slice(0, 9)}…` : key)
 
 /** An arrow between the edges of two nodes, curved to its left, with the label outside the curve. */
 function arrow(from: Point, to: Point, bend: number) {

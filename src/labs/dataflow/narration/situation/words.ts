@@ -6,12 +6,12 @@ import {
   listOf,
   obstacle,
   repairs,
+  shorten,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import type { Fact } from '../story.ts'
-import { shorten } from '../../../../kit/maelstrom.ts'
 
 /** The view, and what has happened. */
 export interface Now extends SuggestionContext {

@@ -5,13 +5,13 @@ import {
   listOf,
   obstacle,
   type ProcessId,
+  shorten,
   type Subject,
   subjects,
   type SuggestionContext,
   type ToldEvent,
   who,
 } from '../../../../kit/index.ts'
-import { shorten } from '../../../../kit/maelstrom.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { Operation } from '../../protocol/producer/state.ts'
 import type { PartitionId } from '../../protocol/record.ts'

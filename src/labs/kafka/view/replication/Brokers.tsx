@@ -1,5 +1,4 @@
-import { SECOND } from '../../../../kit/index.ts'
-import { shorten } from '../../../../kit/maelstrom.ts'
+import { SECOND, shorten } from '../../../../kit/index.ts'
 import {
   type Box,
   Crown,

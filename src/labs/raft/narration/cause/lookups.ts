@@ -4,6 +4,7 @@ import {
   type Inquiry,
   type ProcessId,
   type Requested,
+  shorten,
   type Trace,
   type World,
 } from '../../../../kit/index.ts'
@@ -77,8 +78,7 @@ export const copiesTo = (trace: Trace<Raft>, id: ProcessId, entry: Entry) =>
 
 export const has = (world: World<Raft>, id: ProcessId, entry: Entry): boolean => holds(logIn(world, id), entry)
 
-export const clipped = (text: string, most = LONGEST_TEXT): string =>
-  text.length > most ? `${text.slice(0, most - 1)}…` : text
+export const clipped = (text: string, most = LONGEST_TEXT): string => shorten(text, most)
 
 export const commandWords = (command: Command): string => clipped(entryText(commandText(command)))
 

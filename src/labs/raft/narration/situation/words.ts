@@ -1,4 +1,4 @@
-import { type Headline, headlines, type Micros, type ProcessId, subjects, who } from '../../../../kit/index.ts'
+import { type Headline, headlines, type Micros, type ProcessId, shorten, subjects, who } from '../../../../kit/index.ts'
 import { entryText, withOwner } from '../labels.ts'
 
 const LONGEST_ENTRY = 24
@@ -16,8 +16,7 @@ export const until = (due: Micros = Infinity): Partial<Headline> =>
 
 /** An entry or a request within a sentence: `x = 5`, `read of x`. */
 export function named(command: string): string {
-  const text = entryText(command).replace(/^(read|delete) /, '$1 of ')
-  return text.length > LONGEST_ENTRY ? `${text.slice(0, LONGEST_ENTRY - 1)}…` : text
+  return shorten(entryText(command).replace(/^(read|delete) /, '$1 of '), LONGEST_ENTRY)
 }
 
 export const resigns = (id: ProcessId | undefined): string => `${who(id)} heard no majority, and stepped down.`

@@ -5,6 +5,7 @@ import {
   type Noted,
   type ProcessId,
   type Requested,
+  shorten,
   type Trace,
   who,
   type World,
@@ -12,7 +13,7 @@ import {
 import { find } from '../../protocol/data/tree.ts'
 import type { Zoo } from '../../types.ts'
 import { serverState } from '../../view-model/states.ts'
-import { changeBrief, resultText, shorten, shortPath } from '../words.ts'
+import { changeBrief, resultText, shortPath } from '../words.ts'
 
 type Commit = Noted<Zoo, 'committed'>
 

@@ -7,6 +7,7 @@ import {
   type PhaseDraft,
   phasesInOrder,
   type Request,
+  shorten,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
@@ -14,7 +15,7 @@ import type { Operation } from '../../protocol/client/state.ts'
 import { zxidText } from '../../protocol/data/zxid.ts'
 import type { ZooView } from '../../view-model/view-types.ts'
 import { FACT } from '../facts.ts'
-import { operationText, shorten } from '../words.ts'
+import { operationText } from '../words.ts'
 import { isQuorate, triedServer, troubleOf, workingLeader } from './ensemble.ts'
 import { isEntryOf, isWrite, loggersOf } from './stalled.ts'
 

@@ -1,8 +1,8 @@
 // What becomes of a request, or of the lock, while no leader can commit.
-import { listOf, type Request, type SuggestionContext, who } from '../../../../kit/index.ts'
+import { listOf, type Request, shorten, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { Operation } from '../../protocol/client/state.ts'
 import type { Entry, ServerView, ZooView } from '../../view-model/view-types.ts'
-import { operationText, shorten } from '../words.ts'
+import { operationText } from '../words.ts'
 
 /** `text` ends the headline, and `why` begins its reason. */
 interface Stalled {

@@ -7,6 +7,7 @@ import {
   type Headline,
   headlines,
   type Request,
+  shorten,
   type Subject,
   subjects,
   type SuggestionContext,
@@ -20,7 +21,7 @@ import { draftOf } from '../../view-model/controls.ts'
 import type { ServerView, ZooView } from '../../view-model/view-types.ts'
 import { FACT } from '../facts.ts'
 import { requestWords } from '../request-words.ts'
-import { operationText, resultText, shorten } from '../words.ts'
+import { operationText, resultText } from '../words.ts'
 import {
   askedBy,
   barrier,

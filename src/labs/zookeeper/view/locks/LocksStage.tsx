@@ -1,4 +1,4 @@
-import type { Flying } from '../../../../kit/index.ts'
+import { type Flying, shorten } from '../../../../kit/index.ts'
 import {
   Appear,
   Card,
@@ -15,7 +15,6 @@ import {
   useLayout,
   useShows,
 } from '../../../../ui/index.ts'
-import { shorten } from '../../narration/words.ts'
 import type { ZooView } from '../../view-model/view-types.ts'
 import { SERVER_COLOR } from '../colors.ts'
 import { Robot, SessionClock } from '../marks.tsx'
