@@ -1,3 +1,4 @@
+import { getOrInsert } from '../base/collections/maps.ts'
 import { OWN, type Task } from './assignment.ts'
 import { type Answer, type Author, type HandIn, NOBODY } from './hand-in.ts'
 import { baseName, type ReadFile } from './unpack.ts'
@@ -58,8 +59,7 @@ export function studentsOf(
     // A second attempt at a task is kept apart from the first.
     const isRepeated = rows.get(owner)?.answers.some((known) => answers.some((one) => one.task === known.task))
     const key = isRepeated === true ? `${owner}\0${path}` : owner
-    const row = rows.get(key) ?? emptyRow(person)
-    rows.set(key, row)
+    const row = getOrInsert(rows, key, () => emptyRow(person))
     originals.set(work, row)
     row.files.push(path)
     row.answers.push(...answers)

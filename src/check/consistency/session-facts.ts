@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Fact } from './fact.ts'
 import { asked, type Asked } from '../formats/input.ts'
 import type { Operation } from '../operation.ts'
@@ -28,8 +29,7 @@ export function sessionFacts(operations: readonly Operation[], first?: unknown):
   for (const fact of all) {
     if (fact.written === null) continue
     const name = nameOf(fact.key, fact.written)
-    const same = writes.get(name) ?? new SameWrites()
-    writes.set(name, same)
+    const same = getOrInsert(writes, name, () => new SameWrites())
     same.add(fact)
   }
   for (const same of writes.values()) same.sort()

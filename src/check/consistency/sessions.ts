@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Operation } from '../operation.ts'
 import { sessionFacts } from './session-facts.ts'
 import { type Fact } from './fact.ts'
@@ -221,8 +222,7 @@ function unsettled(facts: readonly Fact[]): Break | null {
   const last = new Map<string, Map<string | number, Fact>>()
   for (const fact of facts) {
     if (fact.read === null || fact.call <= (lastWrite.get(fact.key) ?? Number.NEGATIVE_INFINITY)) continue
-    const readers = last.get(fact.key) ?? new Map<string | number, Fact>()
-    last.set(fact.key, readers)
+    const readers = getOrInsert(last, fact.key, () => new Map())
     const before = readers.get(fact.client)
     if (before === undefined || before.end < fact.end) readers.set(fact.client, fact)
   }

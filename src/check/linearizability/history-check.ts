@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { Evidence } from '../evidence.ts'
 import type { Model, Operation } from '../operation.ts'
 import { canonical } from '../plain.ts'
@@ -187,9 +188,7 @@ function partitions<S, In, Out>(
   for (const [place, { input }] of operations.entries()) {
     const key = model.key?.(input) ?? null
     const name = typeof key === 'object' && key !== null ? canonical(key) : key
-    const one = found.get(name)
-    if (one === undefined) found.set(name, { key, places: [place] })
-    else one.places.push(place)
+    getOrInsert(found, name, () => ({ key, places: [] })).places.push(place)
   }
   return [...found.values()]
 }

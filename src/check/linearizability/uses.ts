@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Foresight } from '../operation.ts'
 
 /**
@@ -34,9 +35,7 @@ function withoutUseless<S, In, Out>(
     needed.set(need, (needed.get(need) ?? 0) + 1)
     if (one.end !== null) continue
     const gift = idOf(one.seen.gives)
-    const same = givers.get(gift)
-    if (same === undefined) givers.set(gift, [one])
-    else same.push(one)
+    getOrInsert(givers, gift, () => []).push(one)
   }
   const useless = new Set<Chosen<S, In, Out>>()
   // Dropping an operation can make those that produce its needed state useless too.

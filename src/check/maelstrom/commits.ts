@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { type Call, succeeded, type Wrong } from './history.ts'
 import { brief, entriesIn, listIn } from './json.ts'
 
@@ -11,10 +12,8 @@ const offsetsIn = (body: Call['answer']): [string, number][] => entriesIn(body['
  */
 export function skippingCommit(calls: readonly Call[]): (Wrong & { index: number }) | null {
   const sent = new Map<unknown, number[]>()
-  for (const { request, answer } of succeeded(calls, 'send')) {
-    if (!sent.has(request['key'])) sent.set(request['key'], [])
-    sent.get(request['key'])?.push(answer['offset'] as number)
-  }
+  for (const { request, answer } of succeeded(calls, 'send'))
+    getOrInsert(sent, request['key'], () => []).push(answer['offset'] as number)
   const commits = calls.filter(({ type }) => type === 'commit_offsets').toReversed()
   const highest = new Map<string, number>()
   for (const { node, answer, end } of succeeded(calls, 'list_committed_offsets')) {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { type Edge, type Graph, graphOf, type KINDS, nextState, type TransactionId } from './graph.ts'
 
 /**
@@ -8,12 +9,7 @@ export function cyclicPart<E extends Edge>(graph: Graph<E>, wanted: (typeof KIND
   // The state of G-single never resets, so its cycles are found as G-nonadjacent.
   const kind = wanted.name === 'G-single' ? { ...wanted, name: 'G-nonadjacent' as const } : wanted
   const places = new Map<TransactionId, number>()
-  const place = (id: TransactionId): number => {
-    const known = places.get(id)
-    if (known !== undefined) return known
-    places.set(id, places.size)
-    return places.size - 1
-  }
+  const place = (id: TransactionId): number => getOrInsert(places, id, () => places.size)
   // A node is a transaction paired with the path state of `nextState`, if the kind needs one.
   const states = kind.name === 'G-nonadjacent' ? 2 : 1
   const ways: { to: number; edge: E }[][] = []

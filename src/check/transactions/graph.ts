@@ -1,3 +1,5 @@
+import { groupBy } from '../../base/collections/maps.ts'
+
 /**
  * Adya's dependency graph of committed transactions (Generalized Isolation Level Definitions, 2000), as plain data. A cycle
  * means that no serial order explains what the transactions saw; the kinds of its edges give the anomaly its name.
@@ -103,15 +105,7 @@ export function excludes(level: IsolationLevel, anomaly: Anomaly, method: Method
   return name === 'G-single' || name === 'G-nonadjacent'
 }
 
-export function graphOf<E extends Edge>(edges: Iterable<E>): Graph<E> {
-  const graph = new Map<TransactionId, E[]>()
-  for (const edge of edges) {
-    const others = graph.get(edge.from)
-    if (others === undefined) graph.set(edge.from, [edge])
-    else others.push(edge)
-  }
-  return graph
-}
+export const graphOf = <E extends Edge>(edges: Iterable<E>): Graph<E> => groupBy(edges, ({ from }) => from)
 
 export interface Search {
   /** Only cycles through this transaction. Its newest edges can close no others. */

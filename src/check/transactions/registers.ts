@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Edn } from '../formats/edn.ts'
 import { checkOwnRegisters } from './own-registers.ts'
 import { realTimePairs } from './real-time.ts'
@@ -121,12 +122,13 @@ const isFirstValue = (key: string, value: Edn, initial: FirstValues | null): boo
   idOf(initial?.(key) ?? null) === idOf(value)
 
 function registerAt(key: string, { registers, initial }: Work): Register {
-  let register = registers.get(key)
-  if (register === undefined) {
-    register = { key, first: versionBy(null, initial?.(key)), written: new Map(), repeated: new Map(), touches: [] }
-    registers.set(key, register)
-  }
-  return register
+  return getOrInsert(registers, key, () => ({
+    key,
+    first: versionBy(null, initial?.(key)),
+    written: new Map(),
+    repeated: new Map(),
+    touches: [],
+  }))
 }
 
 const versionBy = (writer: number | null, value?: Edn): Version => ({
@@ -175,9 +177,7 @@ function addTransaction(i: number, work: Work): void {
 
 /** The version that a transaction left. Two that write the same value make two versions. */
 function versionWritten({ written }: Register, writer: number, value: Edn): Version {
-  const version = written.get(writer) ?? versionBy(writer, value)
-  written.set(writer, version)
-  return version
+  return getOrInsert(written, writer, () => versionBy(writer, value))
 }
 
 /** The version that was read; null if it is ambiguous, aborted or intermediate. */

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { type Edn, ednText } from '../formats/edn.ts'
 import { canonical } from '../plain.ts'
 import type { AnomalyName, Edge } from './graph.ts'
@@ -118,8 +119,7 @@ export function writersOf(all: readonly Transaction[]): Writers {
     const last = new Map<string, Writer>()
     for (const { does, key, value } of steps) {
       if (does === 'read') continue
-      const writers = keys.get(key) ?? new Map<unknown, Writer | null>()
-      keys.set(key, writers)
+      const writers = getOrInsert(keys, key, () => new Map())
       const id = idOf(value)
       const other = writers.get(id)
       const writer = { transaction, isFinal: true }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/maps.ts'
 import { idOf, namedIds } from '../../features/sites/own-names.ts'
 import { withNames, who, whoAll, nameIds, ownName } from '../../base/names.ts'
 import { divide, serversOf } from '../../base/sides.ts'
@@ -128,13 +129,8 @@ function lossLines(timeline: Timeline): string[] {
 
 /** A line for each different fact. The rarest is first, because it is usually the surprise. */
 function grouped(world: World<LabTypes>, fact: ServerFact): string[] {
-  const groups = new Map<string, ProcessId[]>()
-  for (const id of world.ids('server')) {
-    const text = fact(id)
-    if (text === null) continue
-    if (!groups.has(text)) groups.set(text, [])
-    groups.get(text)?.push(id)
-  }
+  const groups = groupBy(world.ids('server'), (id) => fact(id))
+  groups.delete(null)
   return [...groups].toSorted(([, a], [, b]) => a.length - b.length).map(([text, ids]) => `${namesText(ids)}: ${text}`)
 }
 

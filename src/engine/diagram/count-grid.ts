@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { CountRow, LaneCounts } from '../../features/narration/lanes.ts'
@@ -67,11 +68,7 @@ export class CountGrid {
 
   #row(process: ProcessId, type: string, fate: CountRow['fate']): Row {
     const lane = this.#lane(process)
-    let rows = this.#byLane.get(lane)
-    if (rows === undefined) {
-      rows = { sent: new Map(), lost: new Map() }
-      this.#byLane.set(lane, rows)
-    }
+    const rows = getOrInsert(this.#byLane, lane, () => ({ sent: new Map(), lost: new Map() }))
     let row = rows[fate].get(type)
     if (row === undefined) {
       row = { process: lane, type, fate, counts: new Uint32Array(FIRST_ROOM) }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { Log } from '../../base/log.ts'
 import { MS, SECOND, type Micros } from '../../base/units.ts'
 import { eventCode, eventSet, type Event } from '../../kernel/event.ts'
@@ -125,8 +126,7 @@ export class MetricsRecorder {
     const joined = new Map<number, Grain>()
     for (const { index, messages, bytes } of this.grains) {
       const place = Math.floor(index / times)
-      const sum = joined.get(place) ?? { index: place, messages: [], bytes: [] }
-      joined.set(place, sum)
+      const sum = getOrInsert(joined, place, () => ({ index: place, messages: [], bytes: [] }))
       for (const [kind, count] of messages.entries()) {
         sum.messages[kind] = (sum.messages[kind] ?? 0) + count
         sum.bytes[kind] = (sum.bytes[kind] ?? 0) + (bytes[kind] as number)

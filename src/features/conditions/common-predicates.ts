@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { byPattern, type Predicate } from '../definition/parts/predicate.ts'
@@ -74,14 +75,11 @@ const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = byPattern({
 
 /** The built-in predicates available in this lab. */
 export function commonPredicatesOf(lab: AnyLab): readonly Predicate<LabTypes>[] {
-  let known = ofLabs.get(lab)
-  if (known === undefined) {
+  return getOrInsert(ofLabs, lab, () => {
     const own = new Set(lab.predicates.map(({ pattern }) => pattern))
     const ofHistory = lab.history === undefined ? [] : historyPredicates(lab.history)
-    known = [...COMMON_PREDICATES, ...lossPredicates(), ...ofHistory.filter(({ pattern }) => !own.has(pattern))]
-    ofLabs.set(lab, known)
-  }
-  return known
+    return [...COMMON_PREDICATES, ...lossPredicates(), ...ofHistory.filter(({ pattern }) => !own.has(pattern))]
+  })
 }
 
 const ofLabs = new WeakMap<object, readonly Predicate<LabTypes>[]>()

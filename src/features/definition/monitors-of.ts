@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Monitor } from '../../check/monitor.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab } from './definition.ts'
@@ -7,8 +8,7 @@ export function monitorsOf({ monitors, watches }: AnyLab, config: object): reado
   if (watches === undefined) return monitors
   const chosen = monitors.filter(({ name }) => watches(name, config))
   const names = chosen.map(({ name }) => name).join('\n')
-  const known = lists.get(monitors) ?? new Map<string, readonly Monitor<LabTypes>[]>()
-  lists.set(monitors, known)
+  const known = getOrInsert(lists, monitors, () => new Map())
   const list = known.get(names) ?? chosen
   known.set(names, list)
   return list

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { AnyLabBase, Defaults } from './definition.ts'
 import { isSwitches } from './switches.ts'
 
@@ -7,8 +8,7 @@ import { isSwitches } from './switches.ts'
  */
 export function labAt<L extends AnyLabBase>(lab: L, version: string | undefined): L {
   if (version === undefined || version === lab.version || !knowsVersion(lab, version)) return lab
-  const made = MADE.get(lab) ?? new Map<string, AnyLabBase>()
-  MADE.set(lab, made)
+  const made = getOrInsert(MADE, lab, () => new Map())
   const known = made.get(version)
   if (known !== undefined) return known as L
   const { handling = lab.handling } = lab.earlier?.[version] ?? {}

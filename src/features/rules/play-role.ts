@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/collections/maps.ts'
 import { must } from '../../base/assert.ts'
 import { Random, stream } from '../../base/random.ts'
 import { Watch } from '../../check/monitor.ts'
@@ -130,11 +131,4 @@ function turnsOf(part: Part, book: Rulebook<LabTypes>, run: Run<LabTypes>, arriv
 
 const resultOf = ({ result }: { result: string }): string => result
 
-function groups<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
-  const found = new Map<string, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (found.get(key)?.push(item) === undefined) found.set(key, [item])
-  }
-  return [...found.values()]
-}
+const groups = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] => [...groupBy(items, keyOf).values()]

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { who } from '../../base/names.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
@@ -26,8 +27,7 @@ export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: Li
     // A property may break at an event without a process, such as a cut.
     const host = 'process' in event ? event.process : (broken[0]?.nodes[0] ?? clocks.keys().next().value)
     if (text === '' || host === undefined) continue
-    const clock = clocks.get(host) ?? new Map<ProcessId, number>()
-    clocks.set(host, clock)
+    const clock = getOrInsert(clocks, host, () => new Map())
     clock.set(host, (clock.get(host) ?? 0) + 1)
     const message = event.type === 'delivered' ? event.causes.find(({ kind }) => kind === 'message') : undefined
     for (const [id, count] of sent.get(message?.seq ?? 0) ?? [])

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import { Random, stream } from '../../base/random.ts'
 import { type Micros, ms } from '../../base/units.ts'
 import type { Simulation } from '../../kernel/simulation.ts'
@@ -19,9 +20,7 @@ const combinationsByLab = new WeakMap<object, Combinations<LabTypes>>()
 
 /** The settings of harsh runs, starting with seed 1. */
 export function harshSettings<T extends LabTypes>(lab: Lab<T>, tolerance: Tolerance<T>): Combinations<T> {
-  const known = combinationsByLab.get(tolerance) ?? drawCombinations(lab, tolerance)
-  combinationsByLab.set(tolerance, known)
-  return known
+  return getOrInsert(combinationsByLab, tolerance, () => drawCombinations(lab, tolerance))
 }
 
 /**

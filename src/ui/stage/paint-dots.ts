@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/collections/maps.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Flying } from '../../features/narration/world-view.ts'
 import type { Size } from '../use-size.ts'
@@ -23,9 +24,7 @@ export type Palette = (name: ColourName) => string
 export function paletteOf(theme: string): Palette {
   return (name) => {
     const key = `${theme} ${name}`
-    const colour = colours.get(key) ?? getComputedStyle(document.documentElement).getPropertyValue(name)
-    colours.set(key, colour)
-    return colour
+    return getOrInsert(colours, key, () => getComputedStyle(document.documentElement).getPropertyValue(name))
   }
 }
 

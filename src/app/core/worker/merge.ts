@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/collections/maps.ts'
 import { withPageText } from '../names.ts'
 import { lastChangeOf, type OperationRecord, recordAt } from '../../../check/history.ts'
 import { trimOperations, trimStories } from '../../../features/run/kept.ts'
@@ -51,10 +52,7 @@ const lastEvents = new WeakMap<readonly OperationRecord[], number>()
 
 /** The highest event number in these operations, cached per list. */
 function lastEvent(operations: readonly OperationRecord[]): number {
-  let last = lastEvents.get(operations)
-  if (last === undefined) {
-    last = operations.reduce((most, record) => Math.max(most, lastChangeOf(record)), 0)
-    lastEvents.set(operations, last)
-  }
-  return last
+  return getOrInsert(lastEvents, operations, () =>
+    operations.reduce((most, record) => Math.max(most, lastChangeOf(record)), 0),
+  )
 }

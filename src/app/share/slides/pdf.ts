@@ -11,6 +11,7 @@ import {
   rgb,
   StandardFonts,
 } from '@cantoo/pdf-lib'
+import { getOrInsert } from '../../../base/collections/maps.ts'
 import { type Color, type Deck, hexOf, type Paragraph, SLIDE, type Span } from './deck.ts'
 import { type Box, type DrawnDeck, heightOf, LEADING, type Shape, type Words } from './layout.ts'
 import { canvasMeasure, fontOf, type Measure, sizeOf } from './wrap.ts'
@@ -145,9 +146,7 @@ class Page {
 
   #font({ bold, italic, code }: Span): PDFFont {
     const name = StandardFonts[`${code ? 'Courier' : 'Helvetica'}${bold ? 'Bold' : ''}${italic ? 'Oblique' : ''}`]
-    const font = this.#kept.fonts.get(name) ?? this.#page.doc.embedStandardFont(name)
-    this.#kept.fonts.set(name, font)
-    return font
+    return getOrInsert(this.#kept.fonts, name, () => this.#page.doc.embedStandardFont(name))
   }
 
   #paint(color: Color) {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/collections/maps.ts'
 import { formatDuration, MS, SECOND } from '../../../base/units.ts'
 import type { CauseRegion, Holding, StateRow, Verdict } from '../../../features/cause/diagram.ts'
 import type { ArrowLook, CauseSketch, LaneLook, MarkLook } from '../../../features/cause/sketch.ts'
@@ -236,16 +237,8 @@ const endsOf = (trips: readonly AnyTrip[], end: 'from' | 'to'): ProcessId[] => [
 
 /** Names the links of these messages. Senders with the same receivers are named together. */
 function cutText(trips: readonly AnyTrip[]): string {
-  const senders = new Map<string, ProcessId[]>()
-  for (const sender of endsOf(trips, 'from')) {
-    const receivers = names(
-      endsOf(
-        trips.filter(({ from }) => from === sender),
-        'to',
-      ),
-    )
-    senders.set(receivers, [...(senders.get(receivers) ?? []), sender])
-  }
+  const sentBy = (sender: ProcessId) => trips.filter(({ from }) => from === sender)
+  const senders = groupBy(endsOf(trips, 'from'), (sender) => names(endsOf(sentBy(sender), 'to')))
   const links = [...senders].map(([receivers, ids]) => `from ${names(ids)} to ${receivers}`).join(' and ')
   const isOne = endsOf(trips, 'from').length === 1 && endsOf(trips, 'to').length === 1
   return links && (isOne ? `the link ${links} is cut` : `the links ${links} are cut`)

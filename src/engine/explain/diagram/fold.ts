@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/collections/maps.ts'
 import { MOST_ARROWS, MOST_LANES } from '../../../features/cause/diagram.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { Draft, DraftArrow } from './draft.ts'
@@ -18,11 +19,9 @@ const FEW = 3
 export function fold(draft: Draft, states: States, noteOf: (id: ProcessId) => string): Folded | null {
   const isMarked = (id: ProcessId) =>
     draft.marks.some(({ on }) => on === id) || draft.waits.some(({ process }) => process === id)
-  const alike = new Map<string, ProcessId[]>()
-  for (const id of draft.processes) {
-    const key = isMarked(id) || draft.processes.size <= FEW ? id : `${signature(draft, states, id)} ${noteOf(id)}`
-    alike.set(key, [...(alike.get(key) ?? []), id])
-  }
+  const alike = groupBy(draft.processes, (id) =>
+    isMarked(id) || draft.processes.size <= FEW ? id : `${signature(draft, states, id)} ${noteOf(id)}`,
+  )
   const groups = [...alike.values()].map((ids) => slowestFirst(draft, ids))
   const leftOut: ProcessId[] = []
   while (groups.length > MOST_LANES || arrowsBetween(draft, groups).length > MOST_ARROWS) {

@@ -1,4 +1,4 @@
-import { instantAt, type Micros, type ProcessId, type World } from '../../../kit/index.ts'
+import { getOrInsert, instantAt, type Micros, type ProcessId, type World } from '../../../kit/index.ts'
 import { seedsOf } from '../protocol/joining.ts'
 import type { Standing } from '../protocol/roster.ts'
 import type { ServerState } from '../protocol/state.ts'
@@ -77,9 +77,7 @@ export function doubtsOfMatrix(ids: readonly ProcessId[], matrix: readonly strin
 export function doubtsOfCrowd(states: readonly (ServerState | null)[]): ReadonlyMap<ProcessId, Doubts> {
   const doubts = new Map<ProcessId, Doubts>()
   const of = (id: ProcessId): Doubts => {
-    const known = doubts.get(id) ?? { ...NO_DOUBTS }
-    doubts.set(id, known)
-    return known
+    return getOrInsert(doubts, id, () => ({ ...NO_DOUBTS }))
   }
   for (const state of states) {
     if (state === null || state.phase === 'left') continue

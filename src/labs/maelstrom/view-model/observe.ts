@@ -1,4 +1,4 @@
-import { type Seen, shorten, shownBy, type Window, type World } from '../../../kit/index.ts'
+import { getOrInsert, type Seen, shorten, shownBy, type Window, type World } from '../../../kit/index.ts'
 import { brief } from '../../../kit/maelstrom.ts'
 import { monitors } from '../checks/monitors.ts'
 import { messageText } from '../protocol/messages.ts'
@@ -10,9 +10,7 @@ import type { LineView, MaelstromView, StateView } from './view-types.ts'
 const views = new WeakMap<Line, LineView>()
 
 function viewOf(line: Line): LineView {
-  const view = views.get(line) ?? { ...line, body: shorten(line.body, 500), text: messageText(line) }
-  views.set(line, view)
-  return view
+  return getOrInsert(views, line, () => ({ ...line, body: shorten(line.body, 500), text: messageText(line) }))
 }
 
 const STATES_SHOWN = 4

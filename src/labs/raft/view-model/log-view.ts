@@ -1,4 +1,4 @@
-import { type ProcessId, startOf, type World } from '../../../kit/index.ts'
+import { getOrInsert, type ProcessId, startOf, type World } from '../../../kit/index.ts'
 import type { Entry, EntryLog } from '../protocol/log/entry.ts'
 import { decode } from '../protocol/snapshots/snapshot-value.ts'
 import type { Start } from '../protocol/start.ts'
@@ -25,8 +25,7 @@ const valuesBySnapshot = new WeakMap<object, SnapshotView['values']>()
 export function snapshotOf(of: Pick<ServerState, 'snapshot'> | null, log: EntryLog): SnapshotView | null {
   if (!of?.snapshot) return null
   const { index, term, data } = of.snapshot
-  const values = valuesBySnapshot.get(of.snapshot) ?? [...decode(data).store.values].slice(0, MOST_VALUES)
-  valuesBySnapshot.set(of.snapshot, values)
+  const values = getOrInsert(valuesBySnapshot, of.snapshot, () => [...decode(data).store.values].slice(0, MOST_VALUES))
   return { index, term, compactedTo: log.first, values }
 }
 

@@ -1,4 +1,4 @@
-import { canonical, diskLies, type OperationId, type ProcessId, type World } from '../../../kit/index.ts'
+import { canonical, diskLies, getOrInsert, type OperationId, type ProcessId, type World } from '../../../kit/index.ts'
 import { keyPlace } from '../protocol/placement.ts'
 import type { Durable, ServerState } from '../protocol/state.ts'
 import { lookUp } from '../protocol/store/shelf.ts'
@@ -66,7 +66,5 @@ const ringTexts = new WeakMap<RingView, string>()
 
 /** Unlike the digest that servers gossip, it covers the tokens. */
 function ringText(view: RingView): string {
-  const text = ringTexts.get(view) ?? canonical(view)
-  ringTexts.set(view, text)
-  return text
+  return getOrInsert(ringTexts, view, () => canonical(view))
 }

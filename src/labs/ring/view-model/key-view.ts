@@ -1,4 +1,4 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { getOrInsert, type ProcessId, type World } from '../../../kit/index.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
 import { EMPTY_SHELF, lookUp, type Shelf } from '../protocol/store/shelf.ts'
 import { valuesOf, type Versions } from '../protocol/store/versions.ts'
@@ -84,9 +84,7 @@ type Copy = KeyView['copies'][number]
 function copiesByKey(world: World<Ring>): Map<string, Copy[]> {
   const copies = new Map<string, Copy[]>()
   const add = (key: string, copy: Copy): void => {
-    const known = copies.get(key)
-    if (known === undefined) copies.set(key, [copy])
-    else known.push(copy)
+    getOrInsert(copies, key, () => []).push(copy)
   }
   for (const server of world.ids('server')) {
     const disk = diskOf(world, server)

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
+import { getOrInsert } from '../../../../base/collections/maps.ts'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { type Hidden, sentIn } from '../../../../ui/lanes/geometry/columns.ts'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
@@ -106,15 +107,12 @@ type Processes = readonly { id: ProcessId; beside: ProcessId | null }[]
 function namesOf(processes: Processes | undefined, clients: boolean): string {
   if (processes === undefined) return ''
   const known = clients ? clientNames : serverNames
-  let names = known.get(processes)
-  if (names === undefined) {
-    names = processes
+  return getOrInsert(known, processes, () =>
+    processes
       .filter(({ beside }) => (beside !== null) === clients)
       .map(({ id }) => id)
-      .join(' ')
-    known.set(processes, names)
-  }
-  return names
+      .join(' '),
+  )
 }
 
 /** Cached, because many frames share one large process list. */

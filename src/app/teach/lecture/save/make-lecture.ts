@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../base/collections/maps.ts'
 import { slidesProblem } from '../../../../features/run/slides.ts'
 import { fileName } from '../../../frame/controls/save.ts'
 import type { DeckChoices } from '../../../share/exports/DeckFields.tsx'
@@ -53,8 +54,7 @@ async function zipped({ chapter: { name, title }, url }: Job, drawn: readonly Dr
   const paths = new Map<string, string>()
   const pages = drawn.map((page, i) => {
     if (page.still === undefined) return page
-    const path = paths.get(page.still.png) ?? `pictures/slide-${i + 1}.png`
-    paths.set(page.still.png, path)
+    const path = getOrInsert(paths, page.still.png, () => `pictures/slide-${i + 1}.png`)
     return { ...page, image: { path, height: page.still.h } }
   })
   const bytesOf = (png: string) => Uint8Array.from(atob(png.slice(png.indexOf(',') + 1)), (one) => one.charCodeAt(0))

@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { getOrInsert, HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 import { changedBy } from './memory.ts'
 
@@ -47,8 +47,7 @@ export const incarnationsNeverGoBack = monitor<Gossip, Held>({
     const { id, self } = changed
     if (event.type === 'started' || (event.type === 'acted' && event.action.type === 'join')) memory.delete(id)
     if (self.touched.length === 0) return null
-    const held = memory.get(id) ?? new Map<ProcessId, number>()
-    memory.set(id, held)
+    const held = getOrInsert(memory, id, () => new Map())
     for (const node of self.touched) {
       const before = held.get(node) ?? 0
       const now = self.members.get(node)

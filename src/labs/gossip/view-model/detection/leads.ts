@@ -1,4 +1,4 @@
-import { type Micros, type ProcessId, SECOND, type World } from '../../../../kit/index.ts'
+import { getOrInsert, type Micros, type ProcessId, SECOND, type World } from '../../../../kit/index.ts'
 import type { MissedProbe, Probe, ServerState } from '../../protocol/state.ts'
 import type { Gossip } from '../../types.ts'
 import { type Doubts, holdsBeliefs, phaseOf } from '../beliefs.ts'
@@ -70,9 +70,7 @@ const timeOf = ({ best }: Lead): number => (best === null ? 0 : orderOf(best.pro
 function leadsOf(world: World<Gossip>, doubts: ReadonlyMap<ProcessId, Doubts>): Lead[] {
   const leads = new Map<ProcessId, Lead>()
   const of = (target: ProcessId): Lead => {
-    const lead = leads.get(target) ?? { target, fault: 0, cuts: 0, doubters: 0, probers: 0, best: null }
-    leads.set(target, lead)
-    return lead
+    return getOrInsert(leads, target, () => ({ target, fault: 0, cuts: 0, doubters: 0, probers: 0, best: null }))
   }
   for (const [id, { suspects, dead }] of doubts) if (suspects + dead > 0) of(id).doubters = suspects + dead
   for (const { from, to } of world.cuts()) {

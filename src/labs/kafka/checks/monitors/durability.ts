@@ -1,4 +1,4 @@
-import { type Event, Log, type ProcessId, type World } from '../../../../kit/index.ts'
+import { type Event, getOrInsert, Log, type ProcessId, type World } from '../../../../kit/index.ts'
 import { partitionIn } from '../../protocol/cluster.ts'
 import { metadataOf, replicaOf } from '../../view-model/world.ts'
 import { isSame, type LogRecord, type Offset, type PartitionId } from '../../protocol/record.ts'
@@ -40,9 +40,7 @@ export const copyDurability = ({ committed, logs, lost, waived }: Durability): D
 })
 
 export const committedOf = ({ committed }: Durability, id: PartitionId): Log<LogRecord> => {
-  const log = committed.get(id) ?? new Log<LogRecord>()
-  committed.set(id, log)
-  return log
+  return getOrInsert(committed, id, () => new Log<LogRecord>())
 }
 
 /** Updates the memory with an event. */

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../../kit/index.ts'
 import { isData, needsTransaction } from '../../protocol/database/sql/syntax.ts'
 import type { Level } from '../../protocol/database/statements/statement.ts'
 import type { ScriptStatement } from './read.ts'
@@ -47,8 +48,7 @@ function spansOf(steps: readonly ScriptStatement[]): Span[] {
   const sessions = new Map<string, { level?: Level | undefined; autocommit: boolean; open: Span | null }>()
   for (const [i, step] of steps.entries()) {
     const { session, sql } = step
-    const state = sessions.get(session) ?? { autocommit: true, open: null }
-    sessions.set(session, state)
+    const state = getOrInsert(sessions, session, () => ({ autocommit: true, open: null }))
     if (sql.type === 'setAutocommit') state.autocommit = sql.on
     if (state.open === null && (sql.type === 'begin' || isData(sql))) {
       const span = { session, level: state.level, first: i, last: i }
