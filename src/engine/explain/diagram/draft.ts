@@ -1,3 +1,4 @@
+import { distinct } from '../../../base/collections/lists.ts'
 import { groupBy } from '../../../base/collections/maps.ts'
 import { formatDuration, MS, SECOND } from '../../../base/units.ts'
 import type { CauseRegion, Holding, StateRow, Verdict } from '../../../features/cause/diagram.ts'
@@ -231,9 +232,7 @@ export const messageIdOf = ({ sent }: AnyTrip): MessageId => (sent.type === 'sen
 
 const listed = (trips: Trips): AnyTrip[] => [trips].flat().filter((trip) => trip != null)
 
-const endsOf = (trips: readonly AnyTrip[], end: 'from' | 'to'): ProcessId[] => [
-  ...new Set(trips.map((trip) => trip[end])),
-]
+const endsOf = (trips: readonly AnyTrip[], end: 'from' | 'to'): ProcessId[] => distinct(trips.map((trip) => trip[end]))
 
 /** Names the links of these messages. Senders with the same receivers are named together. */
 function cutText(trips: readonly AnyTrip[]): string {

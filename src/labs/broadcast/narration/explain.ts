@@ -1,6 +1,7 @@
 import {
   type AskedHeadline,
   castOf,
+  distinct,
   type Event,
   type Explainer,
   type Inquiry,
@@ -53,9 +54,7 @@ function drawHeadline(inquiry: Inquiry<Broadcast>, chat: ChatSketch, { id, key, 
       return drawUnsentMarker(inquiry) || (key && drawSnapshot(inquiry, key))
     case 'delivered': {
       const last = inquiry.trace.lastNote('shown')
-      return (
-        last && drawDelivery(chat, last.note.post, [...new Set([last.process, ...inquiry.trace.world.ids('server')])])
-      )
+      return last && drawDelivery(chat, last.note.post, distinct([last.process, ...inquiry.trace.world.ids('server')]))
     }
   }
 }

@@ -6,6 +6,7 @@ import {
   resultsOf,
   type RunResult,
   subjects,
+  sum,
   timeOf,
   who,
 } from '../../../kit/index.ts'
@@ -19,8 +20,6 @@ type Run = Played<Discovery>
 /** A demonstration has hosts instead of callers, and its headline tells how it ends. */
 export const results: LabResults<Discovery> = (run) =>
   run.view.demo === 'none' ? [failedRequests(run), lists(run), timeListed(run), registry(run)] : []
-
-const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0)
 
 function failedRequests({ view: { callers, toll } }: Run): RunResult {
   // A crash resets a caller's own count.

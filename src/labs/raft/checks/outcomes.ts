@@ -1,4 +1,4 @@
-import type { Command, LabOutcomes, World } from '../../../kit/index.ts'
+import { type Command, distinct, type LabOutcomes, type World } from '../../../kit/index.ts'
 import { lastIndex } from '../protocol/log/entry.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
@@ -20,9 +20,7 @@ const changesMembers = (command: Command<Raft>): boolean =>
 
 export const outcomes: LabOutcomes<Raft> = (world, { servers, keys, commands, word }) => {
   const all = world.ids('server')
-  const valuesOf = (key: string) => [
-    ...new Set(all.flatMap((id) => serverState(world, id)?.store.values.get(key) ?? [])),
-  ]
+  const valuesOf = (key: string) => distinct(all.flatMap((id) => serverState(world, id)?.store.values.get(key) ?? []))
   return [
     ['a majority is connected'],
     leadership(world),

@@ -1,4 +1,4 @@
-import { byPattern, noServerRuns, type Predicate, type World } from '../../../kit/index.ts'
+import { byPattern, noServerRuns, type Predicate, sum, type World } from '../../../kit/index.ts'
 import { answersNeeded } from '../protocol/config.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { valuesOf, type Versions } from '../protocol/store/versions.ts'
@@ -225,8 +225,6 @@ function noRequests(world: World<Ring>): string | null {
 
 const loadOf = (world: World<Ring>, id: string): number =>
   (serverState(world, id)?.reads ?? 0) + (serverState(world, id)?.writes ?? 0)
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
 
 function requestsPerServer(world: World<Ring>): Map<string, number> {
   const counts = new Map(world.ids('server').map((id) => [id, 0]))

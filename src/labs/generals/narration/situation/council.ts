@@ -1,4 +1,5 @@
 import {
+  distinct,
   type Headline,
   headlines,
   listOf,
@@ -63,11 +64,9 @@ function outcomeOf(
     const senders = reports.length === 0 ? ['C'] : reports.flatMap(({ from, value }) => (value ? [] : from))
     return senders.flatMap((from) => (liars.includes(from) ? [] : { id, from }))
   })
-  const missed = gaps.length > 1 && `${names([...new Set(gaps.map(({ id }) => id))])} missed loyal letters`
+  const missed = gaps.length > 1 && `${names(distinct(gaps.map(({ id }) => id)))} missed loyal letters`
   const fault = absent ?? (missed || (gaps[0] && `${gaps[0].id} got no letter from ${gaps[0].from} in time`))
-  const silent = [
-    ...new Set([...people.flatMap((one) => (absence(one) ? one.id : [])), ...gaps.map(({ from }) => from)]),
-  ]
+  const silent = distinct([...people.flatMap((one) => (absence(one) ? one.id : [])), ...gaps.map(({ from }) => from)])
   const faulty = new Set([...liars, ...silent]).size
   const most = view.promise?.most ?? 0
   const again = [{ ...runAgain(view), label: 'Run again without faults' }]

@@ -1,4 +1,5 @@
 import {
+  distinct,
   type Event,
   type Inquiry,
   isLostTrip,
@@ -9,7 +10,7 @@ import {
   type World,
 } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
-import { type MaybeEvent, unique } from './lookups.ts'
+import type { MaybeEvent } from './lookups.ts'
 
 /** What has kept some messages from their receivers. */
 export interface Obstacle {
@@ -32,7 +33,7 @@ export function obstacleOf(
   const lost = all.filter(isLostTrip)
   const isUnread = (trip: Trip<Raft>) =>
     !isLostTrip(trip) && isAsleep(world, trip.to) && trip.arrival > world.stopOf(trip.to)
-  const asleep = unique(all.filter(isUnread).map(({ to }) => to))
+  const asleep = distinct(all.filter(isUnread).map(({ to }) => to))
   const shutDown = lost.flatMap(({ to, fate }) => (fate === 'down' && world.has(to) && world.isShutDown(to) ? to : []))
   const clauses = [sketch.obstacle(lost), asleep.length > 0 && `${verb(asleep, 'is', 'are')} paused`]
   return {

@@ -37,8 +37,6 @@ export function endOfLead(trace: Trace<Raft>, process: ProcessId, after: Event<R
 export const isAsked = ({ headline, event }: Inquiry<Raft>, one: Event<Raft>): boolean =>
   headline === null && event?.seq === one.seq
 
-export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)]
-
 /** Null also for a server that has not joined yet. */
 export const stateIn = (world: World<Raft>, id: ProcessId): ServerState | null =>
   world.has(id) ? serverState(world, id) : null

@@ -1,4 +1,5 @@
 import {
+  distinct,
   names,
   obstacle,
   resultsOf,
@@ -19,7 +20,7 @@ export const databaseResults = (database: DatabaseView, context: SuggestionConte
   commits(database),
 ]
 
-const few = (ids: readonly string[]): string => names([...new Set(ids)], { max: 3 })
+const few = (ids: readonly string[]): string => names(distinct(ids), { max: 3 })
 
 function anomaly({ graph, level }: DatabaseView): RunResult {
   const result = resultsOf({ id: 'anomaly', topic: 'whether there is an anomaly', weight: 40 })
@@ -71,9 +72,7 @@ function aborts({ sessions, status }: DatabaseView): RunResult {
 }
 
 function commits({ ring }: DatabaseView): RunResult {
-  const ids = [
-    ...new Set(ring.nodes.filter(({ state }) => state === 'committed').map(({ session }) => session)),
-  ].toSorted()
+  const ids = distinct(ring.nodes.filter(({ state }) => state === 'committed').map(({ session }) => session)).toSorted()
   const says = `${few(ids)} ${ids.length > 1 ? 'have' : 'has'} committed`
   return { id: 'commits', topic: 'who commits', state: ids.join(), weight: 35, says, subject: null }
 }

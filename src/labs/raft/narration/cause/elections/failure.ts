@@ -1,6 +1,7 @@
 import {
-  formatDuration,
+  distinct,
   type Event,
+  formatDuration,
   type Inquiry,
   isLostTrip,
   type StateRow,
@@ -14,7 +15,7 @@ import { termHue } from '../../../view-model/term-hue.ts'
 import { DECIDES, endsCard, type Group, MISSING, serversCard, shownLog, valuesCard } from '../cards.ts'
 import { commandOn, isAsleep, obstacleOf, opening } from '../faults.ts'
 import { drawMissed } from '../logs/missed.ts'
-import { earliest, firstLacking, latest, unique, votersIn } from '../lookups.ts'
+import { earliest, firstLacking, latest, votersIn } from '../lookups.ts'
 import { type Ballot, ballotsOf, type Campaign, isTimedOut } from './campaign.ts'
 import { drawLostTries } from './election.ts'
 import { drawSilence, silenceOf, termsSince } from './silence.ts'
@@ -116,7 +117,7 @@ function ballotCard(
     refusal === undefined ? candidate : refusal.note.why === 'alreadyVoted' ? refusal.note.votedFor : null
   const votersOf = (choice: string | null) =>
     answered.filter((one) => choiceOf(one) === choice).map(({ request }) => request.to)
-  const rivals = unique(answered.map(choiceOf)).filter((id) => id !== null && id !== candidate)
+  const rivals = distinct(answered.map(choiceOf)).filter((id) => id !== null && id !== candidate)
   return serversCard(
     [`for ${who(candidate)}`, [candidate, ...votersOf(candidate)], { hue: isPre ? null : termHue(term) }],
     ...(rivals.length > 2

@@ -1,4 +1,5 @@
 import {
+  distinct,
   type Event,
   type Inquiry,
   isLostTrip,
@@ -15,7 +16,7 @@ import { termHue } from '../../../view-model/term-hue.ts'
 import { leading } from '../bars.ts'
 import { type Group, MISSING, serversCard } from '../cards.ts'
 import { faultsAround, isAsleep, obstacleOf, stopOf } from '../faults.ts'
-import { latest, leadersIn, type MaybeEvent, stateIn, unique, votersIn } from '../lookups.ts'
+import { latest, leadersIn, type MaybeEvent, stateIn, votersIn } from '../lookups.ts'
 import type { StepDown } from './election.ts'
 
 /* Who reaches whom, and whether that is a majority. */
@@ -37,12 +38,12 @@ function drawRound(
 ): Trip<Raft>[] {
   const asked = trace.trips(['AppendEntries', 'RequestVote', 'PreVote'], { from: id, to: voters, sentAfter: since })
   const replies = trace.trips(['AppendEntriesReply', 'RequestVoteReply', 'PreVoteReply'], { to: id, sentAfter: since })
-  const everyone = unique(asked.map(({ to }) => to)).length
+  const everyone = distinct(asked.map(({ to }) => to)).length
   const replyTo = ({ to, arrival }: Trip<Raft>) => replies.find(({ from, sent }) => from === to && sent.seq > arrival)
   const isOver = (trip: Trip<Raft>) =>
     trip.fate !== 'loss' &&
     (isLostTrip(trip) || isAsleep(trace.world, trip.to) || /arrived|cut/.test(replyTo(trip)?.fate ?? ''))
-  const round = unique(asked.map(({ sent }) => trace.trigger(sent)))
+  const round = distinct(asked.map(({ sent }) => trace.trigger(sent)))
     .slice(-MOST_ROUNDS)
     .map((step) => asked.filter(({ sent }) => trace.isSameStep(sent, step)))
     .findLast((trips) => trips.length === everyone && trips.every(isOver))

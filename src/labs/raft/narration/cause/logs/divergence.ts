@@ -1,4 +1,4 @@
-import { type Event, type Inquiry, type ProcessId, who } from '../../../../../kit/index.ts'
+import { distinct, type Event, type Inquiry, type ProcessId, who } from '../../../../../kit/index.ts'
 import type { Entry } from '../../../protocol/log/entry.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
@@ -15,7 +15,6 @@ import {
   isWriteEntry,
   logIn,
   stateIn,
-  unique,
 } from '../lookups.ts'
 import { erasedIn, erasuresOf, MOST_LOOKS, originOf } from './copies.ts'
 import { drawLoss } from './loss.ts'
@@ -62,7 +61,7 @@ export function drawDivergence(
   const theirs = logIn(world, other)
   const index = firstLacking(own, theirs)
   const term = own.termOf(index)
-  const leaders = unique(trace.notes('becameLeader', { note: { term } }).map(({ process }) => process))
+  const leaders = distinct(trace.notes('becameLeader', { note: { term } }).map(({ process }) => process))
   const isTwin = term !== null && term === theirs.termOf(index) && leaders.length > 1
   if (isTwin) drawDoubleVote(inquiry, term, leaders.slice(0, 2), event)
   const lost = isTwin
