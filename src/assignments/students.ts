@@ -1,4 +1,4 @@
-import { getOrInsert } from '../base/collections/maps.ts'
+import { getOrInsert, groupBy } from '../base/collections/maps.ts'
 import { OWN, type Task } from './assignment.ts'
 import { type Answer, type Author, type HandIn, NOBODY } from './hand-in.ts'
 import { baseName, type ReadFile } from './unpack.ts'
@@ -187,12 +187,9 @@ export function listed(students: readonly Student[], label: (one: Student) => st
 
 /** Leaves out the students whose key is null. */
 export function groupsOf(students: readonly Student[], keyOf: (one: Student) => string | null): Map<string, Student[]> {
-  const groups = new Map<string, Student[]>()
-  for (const one of students) {
-    const key = keyOf(one)
-    if (key !== null && groups.get(key)?.push(one) === undefined) groups.set(key, [one])
-  }
-  return groups
+  const groups = groupBy(students, keyOf)
+  groups.delete(null)
+  return groups as Map<string, Student[]>
 }
 
 /** The same order on every machine, which shards rely on. */

@@ -76,9 +76,7 @@ export function doubtsOfMatrix(ids: readonly ProcessId[], matrix: readonly strin
 /** Reads only each server's suspected and lost peers, which avoids scanning full member lists. Forgotten ones count as dead. */
 export function doubtsOfCrowd(states: readonly (ServerState | null)[]): ReadonlyMap<ProcessId, Doubts> {
   const doubts = new Map<ProcessId, Doubts>()
-  const of = (id: ProcessId): Doubts => {
-    return getOrInsert(doubts, id, () => ({ ...NO_DOUBTS }))
-  }
+  const of = (id: ProcessId): Doubts => getOrInsert(doubts, id, () => ({ ...NO_DOUBTS }))
   for (const state of states) {
     if (state === null || state.phase === 'left') continue
     for (const id of state.suspicions.keys()) of(id).suspects++

@@ -83,9 +83,7 @@ type Copy = KeyView['copies'][number]
 
 function copiesByKey(world: World<Ring>): Map<string, Copy[]> {
   const copies = new Map<string, Copy[]>()
-  const add = (key: string, copy: Copy): void => {
-    getOrInsert(copies, key, () => []).push(copy)
-  }
+  const add = (key: string, copy: Copy) => getOrInsert(copies, key, () => []).push(copy)
   for (const server of world.ids('server')) {
     const disk = diskOf(world, server)
     if (disk === null) continue

@@ -69,9 +69,8 @@ const timeOf = ({ best }: Lead): number => (best === null ? 0 : orderOf(best.pro
 
 function leadsOf(world: World<Gossip>, doubts: ReadonlyMap<ProcessId, Doubts>): Lead[] {
   const leads = new Map<ProcessId, Lead>()
-  const of = (target: ProcessId): Lead => {
-    return getOrInsert(leads, target, () => ({ target, fault: 0, cuts: 0, doubters: 0, probers: 0, best: null }))
-  }
+  const of = (target: ProcessId): Lead =>
+    getOrInsert(leads, target, () => ({ target, fault: 0, cuts: 0, doubters: 0, probers: 0, best: null }))
   for (const [id, { suspects, dead }] of doubts) if (suspects + dead > 0) of(id).doubters = suspects + dead
   for (const { from, to } of world.cuts()) {
     const lead = of(to)

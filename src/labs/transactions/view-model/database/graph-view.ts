@@ -1,4 +1,4 @@
-import { commonName, excludes, findCycle, graphOf } from '../../../../kit/index.ts'
+import { commonName, excludes, findCycle, graphOf, groupBy } from '../../../../kit/index.ts'
 import { cycleText, edgeText } from '../../narration/database/cycle-words.ts'
 import { levelOf } from '../../checks/database/levels.ts'
 import { anyDirtyRead, dependencies, type Dependency, type History } from '../../protocol/database/history.ts'
@@ -27,7 +27,8 @@ export function viewGraph(history: History, method: Method): GraphView {
   const last = cycle?.edges.reduce((a, b) => (b.since >= a.since ? b : a))
   return {
     nodes,
-    edges: pairs(edges).map(({ from, to, of }): EdgeView => {
+    edges: [...groupBy(edges, ({ from, to }) => `${from} ${to}`).values()].map((of): EdgeView => {
+      const { from, to } = of[0] as Dependency
       const isPair = (one: Dependency | undefined): boolean => one?.from === from && one.to === to
       return {
         from,
@@ -62,16 +63,6 @@ export function anomalyIn(history: History, method: Method) {
           excludedFrom: LEVELS.find((level) => excludes(levelOf({ level }, method), cycle, method)) ?? null,
         }
   return { all, cycle, anomaly }
-}
-
-function pairs(edges: readonly Dependency[]): { from: TransactionId; to: TransactionId; of: Dependency[] }[] {
-  const found: { from: TransactionId; to: TransactionId; of: Dependency[] }[] = []
-  for (const edge of edges) {
-    const pair = found.find(({ from, to }) => from === edge.from && to === edge.to)
-    if (pair === undefined) found.push({ from: edge.from, to: edge.to, of: [edge] })
-    else pair.of.push(edge)
-  }
-  return found
 }
 
 /** A topological order of the graph. */
