@@ -1,5 +1,5 @@
+import type { Interval } from '../../base/space-time/time-scale.ts'
 import { must } from '../../base/assert.ts'
-import type { Micros } from '../../base/units.ts'
 import { type CauseDiagram, MOST_ARROWS, MOST_STEPS } from '../../features/cause/diagram.ts'
 import type { Trip } from '../../features/cause/trip.ts'
 import { withFullStop } from '../../features/situation/sentences.ts'
@@ -15,10 +15,8 @@ import { carriedBy } from './carried.ts'
 type AnyTrip = Trip<LabTypes>
 
 /** The lanes and the stretch of time that stand still during a move. */
-export interface Frame {
+export interface Frame extends Interval {
   lanes: readonly ProcessId[]
-  from: Micros
-  to: Micros
 }
 
 /** A fixed scale has no room for many more arrows than the sketch had. */

@@ -1,12 +1,11 @@
+import type { Interval } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
 import type { LossReason } from '../../kernel/event.ts'
 import type { Link, MessageId, ProcessId } from '../../kernel/types.ts'
 import type { LaneStyle } from '../definition/definition.ts'
 
 /** What happened in an interval, as the space-time diagram draws it. Plain data, rebuilt by executing the interval again. */
-export interface Lanes {
-  from: Micros
-  to: Micros
+export interface Lanes extends Interval {
   /** The state of each process over time, as consecutive pieces. */
   pieces: readonly LanePiece[]
   messages: readonly LaneMessage[]
@@ -47,10 +46,8 @@ export interface CountRow {
   counts: Uint32Array
 }
 
-export interface LanePiece extends LaneStyle {
+export interface LanePiece extends LaneStyle, Interval {
   process: ProcessId
-  from: Micros
-  to: Micros
 }
 
 export interface LaneMessage {
@@ -83,10 +80,8 @@ export interface LaneMark {
   request?: { id: string; words: string }
 }
 
-export interface LaneSpan {
+export interface LaneSpan extends Interval {
   process: ProcessId | null
-  from: Micros
-  to: Micros
   type: 'down' | 'paused' | 'stalled' | 'cut'
   /** For a cut, the links between servers. */
   links: readonly Link[]

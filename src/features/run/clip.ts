@@ -1,10 +1,9 @@
+import type { Interval } from '../../base/space-time/time-scale.ts'
 import { formatInstant, type Micros, SECOND } from '../../base/units.ts'
 
 /** A stretch of a run, as a video or an animated image. */
-export interface Clip {
+export interface Clip extends Interval {
   format: ClipFormat
-  from: Micros
-  to: Micros
   /** Simulated seconds per second of video. */
   speed: number
   /** Replaces the run's captions. Empty for none. */

@@ -1,9 +1,8 @@
 import { m } from 'framer-motion'
 import type { ReactNode } from 'react'
+import type { Point } from '../stage/geometry.ts'
 
-export interface MoveProps {
-  x: number
-  y: number
+export interface MoveProps extends Point {
   children: ReactNode
 }
 

@@ -1,4 +1,5 @@
 import { memo, useMemo, useState } from 'react'
+import type { Interval } from '../../../base/space-time/time-scale.ts'
 import { type Micros, SECOND } from '../../../base/units.ts'
 import { actions } from '../../core/actions.ts'
 import type { PageState } from '../../core/state.ts'
@@ -96,11 +97,9 @@ function Rails({ rails, share }: { rails: readonly Rail[]; share: (at: Micros) =
 }
 
 /** Another branch, from its fork to the furthest instant that it reached. */
-interface Rail {
+interface Rail extends Interval {
   id: number
   name: string
-  from: Micros
-  to: Micros
 }
 
 /** Rails for the latest branches, each starting where it diverges from the current run. */

@@ -1,5 +1,6 @@
 import { least } from 'd3'
 import type { ComponentType } from 'react'
+import type { Size } from '../../../ui/use-size.ts'
 import { fail, ok, type Result } from '../../../base/result.ts'
 import type { Facts } from '../../../calculators/facts.ts'
 import { type Kind, readQuantity } from '../../../calculators/quantity.ts'
@@ -30,10 +31,8 @@ export const RATE = { kind: 'rate', min: 0.001, max: 1e9 } as const
 /** A text that starts empty is optional. */
 export type Field = NumberField | { label: string; kind: 'text'; initial: string }
 
-export interface PictureProps<V> {
+export interface PictureProps<V> extends Size {
   values: V
-  width: number
-  height: number
   facts: Facts | null
   /** Leaves out the results for larger values, which a question is about. */
   isAsking?: boolean | undefined

@@ -1,7 +1,5 @@
 import { formatInstant } from '../../../base/units.ts'
-import type { AnyLab } from '../../../features/definition/definition.ts'
 import { writeRunFile } from '../../../files/saved-runs/file.ts'
-import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { MakePart } from '../../teach/maker/MakePart.tsx'
 import { useStore } from '../../core/store.ts'
@@ -12,7 +10,7 @@ import { LinkPart, type Links } from './LinkPart.tsx'
 import { addressOf, sharedNow } from '../../core/keep/shared-now.ts'
 import { usePacked } from '../../frame/controls/use-packed.ts'
 import { ImagePart } from '../../share/sharing/ImagePart.tsx'
-import { ScenarioPart } from '../../share/sharing/ScenarioPart.tsx'
+import { type FilePartProps, ScenarioPart } from '../../share/sharing/ScenarioPart.tsx'
 import { TracePart } from '../../share/sharing/TracePart.tsx'
 import { runOwner } from '../../core/worker/filters.ts'
 import { TalkPart } from './TalkPart.tsx'
@@ -77,31 +75,24 @@ function Files({ shared }: Links) {
         at={shared.moment.at}
         name={name}
       />
-      <FilePart engine={lab.engine} shared={shared} name={name} />
+      <FilePart lab={lab.engine} shared={shared} name={name} />
     </>
   )
 }
 
-interface FilePartProps {
-  engine: AnyLab
-  shared: SharedRun
-  /** Builds a file name with this extension. */
-  name(extension: string): string
-}
-
-function FilePart({ engine, shared, name }: FilePartProps) {
+function FilePart({ lab, shared, name }: FilePartProps) {
   return (
     <section aria-labelledby="share-files">
       <h3 id="share-files">Files</h3>
       <div className="share-picture">
         <Button
           title="JSON. Dropped on the page, it opens this moment again"
-          onClick={() => save(name('run.json'), new Blob([writeRunFile(engine, shared)], { type: JSON_TYPE }))}
+          onClick={() => save(name('run.json'), new Blob([writeRunFile(lab, shared)], { type: JSON_TYPE }))}
         >
           Save the run
         </Button>
-        <ScenarioPart lab={engine} shared={shared} name={name} />
-        <TracePart lab={engine} shared={shared} name={name} />
+        <ScenarioPart lab={lab} shared={shared} name={name} />
+        <TracePart lab={lab} shared={shared} name={name} />
       </div>
     </section>
   )

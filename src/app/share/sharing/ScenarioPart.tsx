@@ -7,7 +7,7 @@ import { useStore } from '../../core/store.ts'
 import { save } from '../../frame/controls/save.ts'
 import { isAtAnswer } from '../../core/time/cues.ts'
 
-interface ScenarioPartProps {
+export interface FilePartProps {
   lab: AnyLab
   shared: SharedRun
   /** Builds a file name with this extension. */
@@ -15,7 +15,7 @@ interface ScenarioPartProps {
 }
 
 /** Exports the run up to the displayed moment as a scenario file, to edit or to run on the command line. */
-export function ScenarioPart({ lab, shared, name }: ScenarioPartProps) {
+export function ScenarioPart({ lab, shared, name }: FilePartProps) {
   const [problem, setProblem] = useState<string | null>(null)
   const isWithin = useStore(({ frame }) => frame !== null && frame.until <= shared.moment.at)
   const write = async () => {

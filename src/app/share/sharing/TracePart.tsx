@@ -1,3 +1,4 @@
+import type { FilePartProps } from './ScenarioPart.tsx'
 import { ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
@@ -14,13 +15,6 @@ import { save } from '../../frame/controls/save.ts'
 import { damageNow } from '../../frame/stage/damage-now.ts'
 import { toldNow, traceOf } from './trace-now.ts'
 
-interface TracePartProps {
-  lab: AnyLab
-  shared: SharedRun
-  /** Builds a file name with this extension. */
-  name(extension: string): string
-}
-
 type Format = 'trace' | 'mermaid' | 'shiviz'
 
 const FORMATS: readonly { format: Format; label: string; says: string; extension: string }[] = [
@@ -35,7 +29,7 @@ const FORMATS: readonly { format: Format; label: string; says: string; extension
 ]
 
 /** Exports the trace up to the current moment. */
-export function TracePart({ lab, shared, name }: TracePartProps) {
+export function TracePart({ lab, shared, name }: FilePartProps) {
   const [said, setSaid] = useState('')
   const write = async ({ format, extension }: (typeof FORMATS)[number]) => {
     setSaid('The events are made again…')

@@ -1,3 +1,5 @@
+import type { Opinion } from '../protocol/byzantine/oral-messages.ts'
+import type { Chances } from '../protocol/two-generals/plan.ts'
 import type { Micros, ProcessFields, ProcessId } from '../../../kit/index.ts'
 import type { GeneralsConfig, Problem, Value } from '../protocol/config.ts'
 import type { TacticName } from '../protocol/state.ts'
@@ -99,11 +101,6 @@ export interface ArmiesView {
   /** The same if all messengers carried the order, and nobody answered. */
   asCopies: Chances | null
 }
-interface Chances {
-  both: number
-  alone: number
-  nobody: number
-}
 export interface StripRow {
   arrived: number
   first: boolean
@@ -127,7 +124,7 @@ export interface CouncilView {
   /** The orders of the first two rounds. */
   told: readonly { from: ProcessId; to: ProcessId; value: Value }[]
   /** For the lieutenant that the window names. */
-  tree: { of: ProcessId; root: OpinionView } | null
+  tree: { of: ProcessId; root: Opinion } | null
   /** The signed orders that each lieutenant holds. */
   proofs: readonly { id: ProcessId; values: readonly Value[] }[]
   /** What each lieutenant has heard and decided. */
@@ -140,12 +137,6 @@ export interface LieutenantView {
   /** Signed: an order that it holds although the commander has not signed it. */
   forged?: Value | undefined
   decided: Value | null
-}
-export interface OpinionView {
-  path: readonly string[]
-  held: Value | null
-  value: Value
-  below: readonly OpinionView[]
 }
 
 /** The replies that have reached a client for the request that was answered last. */

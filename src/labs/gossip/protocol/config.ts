@@ -20,22 +20,19 @@ export const DETECTORS = ['swim', 'all-to-all', 'ring', 'central', 'gossip'] as 
 export interface GossipConfig extends ConfigOf<Settings> {
   /** The given state, as JSON; empty for none. */
   start: string
-  mistakes: Readonly<Record<MistakeName, boolean>>
+  mistakes: Readonly<typeof noMistakes>
 }
 
-export const MISTAKES = [
-  'noRefutation',
-  'noIndirectProbes',
-  'raiseOthers',
-  'pushPullKills',
-  'noRetransmitLimit',
-  'probeAtRandom',
-  'believeOldNews',
-  'waitForConfirmation',
-] as const
-export type MistakeName = (typeof MISTAKES)[number]
-
-export const noMistakes = Object.fromEntries(MISTAKES.map((name) => [name, false])) as Record<MistakeName, boolean>
+export const noMistakes = {
+  noRefutation: false,
+  noIndirectProbes: false,
+  raiseOthers: false,
+  pushPullKills: false,
+  noRetransmitLimit: false,
+  probeAtRandom: false,
+  believeOldNews: false,
+  waitForConfirmation: false,
+}
 
 /** The settings that decide how fast a rumour spreads. */
 export interface Pace {

@@ -12,30 +12,27 @@ import {
 
 /** All times are microseconds of a process's own clock. */
 export interface KafkaConfig extends ConfigOf<Settings> {
-  mistakes: Readonly<Record<MistakeName, boolean>>
+  mistakes: Readonly<typeof noMistakes>
 }
 
 export const ACKS = ['all', '1', '0'] as const
 export type Acks = (typeof ACKS)[number]
 
 /** Deliberate bugs; `mistakes.ts` describes them. */
-export const MISTAKES = [
-  'truncateToHighWatermark',
-  'truncateByEpochOnce',
-  'joinAtHighWatermark',
-  'noMaximalIsr',
-  'staleBrokerJoins',
-  'lastReplicaStanding',
-  'unfencedFetch',
-  'electFencedLastLeader',
-  'noSequences',
-  'readToTheEnd',
-  'assignBeforeRelease',
-  'sameEpochNextTransaction',
-] as const
-export type MistakeName = (typeof MISTAKES)[number]
-
-export const noMistakes = Object.fromEntries(MISTAKES.map((name) => [name, false])) as Record<MistakeName, boolean>
+export const noMistakes = {
+  truncateToHighWatermark: false,
+  truncateByEpochOnce: false,
+  joinAtHighWatermark: false,
+  noMaximalIsr: false,
+  staleBrokerJoins: false,
+  lastReplicaStanding: false,
+  unfencedFetch: false,
+  electFencedLastLeader: false,
+  noSequences: false,
+  readToTheEnd: false,
+  assignBeforeRelease: false,
+  sameEpochNextTransaction: false,
+}
 
 const setting = settingsOf<KafkaConfig>()
 

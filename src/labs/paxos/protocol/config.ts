@@ -8,30 +8,27 @@ export type Mode = (typeof MODES)[number]
 export interface PaxosConfig extends ConfigOf<Settings> {
   /** One value: the given state, as JSON; empty for none. */
   start: string
-  mistakes: Readonly<Record<MistakeName, boolean>>
+  mistakes: Readonly<typeof noMistakes>
 }
 
 /** Deliberate bugs, described in `checks/mistakes.ts`. */
-const MISTAKES = [
-  'promiseWithoutVote',
-  'anyReportedVote',
-  'noVoteIsAValue',
-  'voteBelowPromise',
-  'keepLowPromise',
-  'smallQuorums',
-  'answerBeforeSync',
-  'emptyDisk',
-  'forgetBallot',
-  'countEqualValues',
-  'leaveGaps',
-  'ballotsAsText',
-  'readsDoNotPropose',
-  'readWithPromises',
-  'plainWrite',
-] as const
-type MistakeName = (typeof MISTAKES)[number]
-
-export const noMistakes = Object.fromEntries(MISTAKES.map((name) => [name, false])) as Record<MistakeName, boolean>
+export const noMistakes = {
+  promiseWithoutVote: false,
+  anyReportedVote: false,
+  noVoteIsAValue: false,
+  voteBelowPromise: false,
+  keepLowPromise: false,
+  smallQuorums: false,
+  answerBeforeSync: false,
+  emptyDisk: false,
+  forgetBallot: false,
+  countEqualValues: false,
+  leaveGaps: false,
+  ballotsAsText: false,
+  readsDoNotPropose: false,
+  readWithPromises: false,
+  plainWrite: false,
+}
 
 const setting = settingsOf<PaxosConfig>()
 

@@ -37,29 +37,15 @@ export interface RingConfig extends ConfigOf<Settings> {
   /** The consistency levels, or empty. With a level, `r` and `w` hold the fewest answers that meet it. */
   readLevel: Level | ''
   writeLevel: Level | ''
-  mistakes: RingMistakes
+  mistakes: Readonly<typeof NO_MISTAKES>
 }
 
-export interface RingMistakes {
+export const NO_MISTAKES = {
   /** Waits for one replica, regardless of R and W. */
-  readonly weakQuorum: boolean
-  /** Assumes that R + W > N is linearizable. */
-  readonly quorumIsLinearizable: boolean
-  /** Assumes that last write wins loses no data. */
-  readonly lastWriteIsSafe: boolean
-  readonly noHealing: boolean
-  readonly moduloPlacement: boolean
-  readonly tokensNotServers: boolean
-  readonly clocksPerServer: boolean
-  readonly noTombstones: boolean
-  readonly dropHints: boolean
-  readonly confirmBeforeDisk: boolean
-  readonly lastArrivalWins: boolean
-}
-
-export const NO_MISTAKES: RingMistakes = {
   weakQuorum: false,
+  /** Assumes that R + W > N is linearizable. */
   quorumIsLinearizable: false,
+  /** Assumes that last write wins loses no data. */
   lastWriteIsSafe: false,
   noHealing: false,
   moduloPlacement: false,

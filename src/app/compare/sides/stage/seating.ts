@@ -1,12 +1,11 @@
+import type { Size } from '../../../../ui/use-size.ts'
 import type { Replicas } from '../../../../ui/lab-view.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { between, clamp, distance, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Gap, Layout, Room, Route, Spot } from '../../../../ui/stage/scene/layout.ts'
 
 /** The measures of one store's picture. */
-export interface Sizes {
-  width: number
-  height: number
+export interface Sizes extends Size {
   /** The right end of the stall, and the lower edge of its sign. `left` is 0 if there is no room for a stall. */
   left: number
   sign: number

@@ -1,4 +1,5 @@
 import { range } from 'd3'
+import type { Size } from '../../../../ui/use-size.ts'
 import { isAnswered } from '../../../../calculators/facts.ts'
 import { calculators, choose, MAX_SERVERS } from '../../../../calculators/formulas.ts'
 import { YEAR } from '../../../../calculators/quantity.ts'
@@ -156,12 +157,10 @@ function Bars({ values: { servers, up, shared }, width, height, facts, isAsking,
   )
 }
 
-interface ColumnProps {
+interface ColumnProps extends Size {
   n: number
   was: number
   tall: number
-  width: number
-  height: number
   text: string
   isLit: boolean
   /** The part of the height that the shared power supply causes. */

@@ -1,12 +1,11 @@
 import { groups, max, min, quantile, range, scaleLinear } from 'd3'
+import type { Point } from '../../../../ui/stage/geometry.ts'
 import { rankOf } from '../../../../features/survey/summary.ts'
 import type { Dot } from '../../../../features/survey/survey.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 
-export interface Spot {
+export interface Spot extends Point {
   dot: Dot
-  x: number
-  y: number
 }
 
 /** The places of all dots. Every row has a plot of the same size. */

@@ -7,7 +7,9 @@ import {
   Marks,
   memoByValue,
   Plate,
+  type Point,
   Presence,
+  type Size,
   useShows,
 } from '../../../../ui/index.ts'
 import { SUBSIDY } from '../../protocol/block.ts'
@@ -17,10 +19,8 @@ import { type BlockLook, Coin, colorIn, Cube, Link } from '../marks.tsx'
 import { blockColorOf } from './branches.ts'
 import { type MineLayout, NARROWEST } from './layout.ts'
 
-interface Placed {
+interface Placed extends Point {
   block: BlockView
-  x: number
-  y: number
   color: string
   look: BlockLook
   /** Its parent stands right before it. */
@@ -125,9 +125,9 @@ export function Blocks({ view, dispatch, layout }: LabProps<ChainView> & { layou
   )
 }
 
-interface FaceProps extends Pick<Placed, 'block' | 'color' | 'look' | 'isLinked' | 'isTorn' | 'isStranded' | 'isNew'> {
-  width: number
-  height: number
+interface FaceProps
+  extends Pick<Placed, 'block' | 'color' | 'look' | 'isLinked' | 'isTorn' | 'isStranded' | 'isNew'>,
+    Size {
   /** The distance to its parent, and how far it stands below the middle of its tunnel. */
   gap: number
   drop: number

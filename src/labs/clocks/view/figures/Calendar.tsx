@@ -1,14 +1,12 @@
 import { memo } from 'react'
-import { Stroke } from '../../../../ui/index.ts'
+import { type Size, Stroke } from '../../../../ui/index.ts'
 import { dishSeal } from './Dish.tsx'
 import { Words } from './Labels.tsx'
 
-interface CalendarProps {
+interface CalendarProps extends Size {
   /** The middle of the top edge. */
   x?: number
   y: number
-  width: number
-  height: number
   color: string
   day: string
   title?: string | undefined

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import type { Box, Layout, Point, Spot } from '../../../../ui/index.ts'
+import type { Box, Layout, Point, Size, Spot } from '../../../../ui/index.ts'
 import type { DiscoveryView } from '../../view-model/view-types.ts'
 
 /** A list of addresses: a title, a line for each slot, and perhaps a countdown. */
@@ -18,9 +18,7 @@ export interface Booth extends Point {
 }
 
 /** The point is on the ground, below the door. */
-export interface House extends Point {
-  width: number
-  height: number
+export interface House extends Point, Size {
   /** The height of its pitched roof. A roof with an agent or lamps on it is flat. */
   gable: number
   robot: number

@@ -10,13 +10,12 @@ import {
   type Point,
   type Room,
   type Route,
+  type Size,
   straight,
 } from '../../../../ui/index.ts'
 import { cellsOf, type Frame, frameOf, LEAST_STEP } from '../layout.ts'
 
-export interface Stand extends Point {
-  width: number
-  height: number
+export interface Stand extends Point, Size {
   floor: number
 }
 

@@ -1,6 +1,7 @@
+import type { Opinion } from '../../protocol/byzantine/oral-messages.ts'
 import { type LabProps, Section, ServerSelect, Tool } from '../../../../ui/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
-import type { CouncilView, GeneralsView, OpinionView } from '../../view-model/view-types.ts'
+import type { CouncilView, GeneralsView } from '../../view-model/view-types.ts'
 import { personOf } from '../../view-model/describe.ts'
 import { WhoToldWhom } from './WhoToldWhom.tsx'
 
@@ -40,7 +41,7 @@ function Heard({ tree, view }: { tree: NonNullable<CouncilView['tree']>; view: G
       <ul className="plain-list">
         <Said node={root} text={`${root.path[0]} said to ${of}`} />
         {root.below.map((node) => (
-          <Opinion key={node.path.join()} node={node} />
+          <Branch key={node.path.join()} node={node} />
         ))}
       </ul>
       <p>
@@ -52,7 +53,7 @@ function Heard({ tree, view }: { tree: NonNullable<CouncilView['tree']>; view: G
 }
 
 /** `L2 says that C said`, with what others say about that below it. */
-function Opinion({ node }: { node: OpinionView }) {
+function Branch({ node }: { node: Opinion }) {
   const [commander, ...relays] = node.path
   const text = `${relays.toReversed().join(' says that ')} says that ${commander} said`
   if (node.below.length === 0) return <Said node={node} text={text} />
@@ -65,7 +66,7 @@ function Opinion({ node }: { node: OpinionView }) {
         <ul className="plain-list">
           <Said node={node} text="told directly" />
           {node.below.map((one) => (
-            <Opinion key={one.path.join()} node={one} />
+            <Branch key={one.path.join()} node={one} />
           ))}
         </ul>
       </details>
@@ -73,7 +74,7 @@ function Opinion({ node }: { node: OpinionView }) {
   )
 }
 
-const Said = ({ node, text }: { node: OpinionView; text: string }) => (
+const Said = ({ node, text }: { node: Opinion; text: string }) => (
   <li>
     {text} <Value value={node.held} />
   </li>

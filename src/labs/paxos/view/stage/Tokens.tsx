@@ -1,10 +1,8 @@
-import { type Box, hueColor, hueInk, Label, Stroke } from '../../../../ui/index.ts'
+import { type Box, hueColor, hueInk, Label, type Size, Stroke } from '../../../../ui/index.ts'
 import { fits } from './frame.ts'
 
 /** Tokens stand on the origin. They are at most this wide and high. */
-interface TokenProps {
-  width: number
-  height: number
+interface TokenProps extends Size {
   hue: number | null
   /** A small word above the text, if there is room. */
   verb?: string

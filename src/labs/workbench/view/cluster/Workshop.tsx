@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { type Box, Stroke } from '../../../../ui/index.ts'
+import { type Box, type Size, Stroke } from '../../../../ui/index.ts'
 import type { ClusterLayout, PairLayout } from './cluster-layout.ts'
 
 /* The room behind the servers. The wall and the bench continue under the editor, as `workbench.css` draws them. */
@@ -8,10 +8,8 @@ const STEEL = 'var(--workbench-steel)'
 const GRIP = 'var(--workbench-grip)'
 const BOARD = 16
 
-interface WorkshopProps {
+interface WorkshopProps extends Size {
   layout: ClusterLayout
-  width: number
-  height: number
   /** A cable shows that the server runs the editor's program. */
   isPlugged: boolean
 }

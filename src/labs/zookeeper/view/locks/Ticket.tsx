@@ -1,6 +1,6 @@
 import { m } from 'framer-motion'
 import { who } from '../../../../kit/index.ts'
-import { Label, memoByValue, Stroke } from '../../../../ui/index.ts'
+import { Label, memoByValue, type Size, Stroke } from '../../../../ui/index.ts'
 import type { Queue, Ticket } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../colors.ts'
 
@@ -10,12 +10,10 @@ function outline(width: number, height: number, round: number): string {
   return `M10 0${right}H10q-10 0 -10 -10V${height / 2 + 5}a5 5 0 0 0 0 -10V10q0 -10 10 -10z`
 }
 
-interface TicketProps {
+interface TicketProps extends Size {
   ticket: Ticket
   kind: Queue['kind']
   isLowest: boolean
-  width: number
-  height: number
 }
 
 function noteOf({ ticket: { deleted, owner, orphan }, kind, isLowest }: TicketProps): string[] {

@@ -1,4 +1,4 @@
-import { Card, Label, memoByValue, Plate } from '../../../../ui/index.ts'
+import { Card, Label, memoByValue, Plate, type Size } from '../../../../ui/index.ts'
 import { counterOf, epochOf, zxidText } from '../../protocol/data/zxid.ts'
 import type { Vote } from '../../protocol/messages.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
@@ -13,10 +13,8 @@ function historyOf({ zxid, peerEpoch }: Vote): string[] {
 
 const DROPPED = { stroke: 'var(--dim)', strokeWidth: 1, dashed: true, size: 16, weight: 600, color: 'var(--dim)' }
 
-interface BallotProps {
+interface BallotProps extends Size {
   ballot: NonNullable<ServerView['ballot']>
-  width: number
-  height: number
   /** Whether the vote that the server gave up has room above the card. */
   isRoomy: boolean
 }
