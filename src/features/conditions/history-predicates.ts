@@ -1,5 +1,4 @@
-import type { OperationRecord } from '../../check/history.ts'
-import { isWhole } from '../../check/history.ts'
+import { isWhole, type OperationRecord } from '../../check/history.ts'
 import { judgeLevels, type Ladder, type Level, LEVELS } from '../../check/consistency/levels.ts'
 import { LINEARIZABILITY } from '../../check/linearizability/linearizable.ts'
 import { HistoryCheck } from '../../check/linearizability/history-check.ts'

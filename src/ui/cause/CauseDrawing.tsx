@@ -187,14 +187,7 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
   const line = sheet.ends({ from: null, to: null }).map((along) => sheet.point(along, across))
   const { x, y } = sheet.point(isUpright ? 34 : 32, across)
   const robot = (
-    <Machine
-      size={38}
-      color={hueColor(hue)}
-      text=""
-      face="calm"
-      status={isDown ? 'down' : 'up'}
-      {...(isCrowned && { crowned: true })}
-    />
+    <Machine size={38} color={hueColor(hue)} status={isDown ? 'down' : 'up'} {...(isCrowned && { crowned: true })} />
   )
   const text = isUpright
     ? { x, y: y + 39, textAnchor: 'middle' as const }

@@ -9,8 +9,6 @@ interface DialogButtonProps {
   className: string
   label?: string
   title: string
-  /** Why it cannot be opened now, or null. */
-  disabled?: string | null
   children: ReactNode
 }
 

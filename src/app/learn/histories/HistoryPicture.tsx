@@ -128,7 +128,6 @@ function Lanes({ sheet }: { sheet: Sheet }) {
               who={name.toLowerCase()}
               hue={FRIEND_HUES.get(name) ?? null}
               facing="right"
-              mood="calm"
             />
           </g>
         ))}

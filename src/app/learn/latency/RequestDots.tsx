@@ -154,14 +154,7 @@ function Booth(props: Size & { world: WorldView; leader: string | null; isOpen: 
               data-status={status}
               transform={`translate(${at})`}
             >
-              <Machine
-                size={cell * 0.7}
-                color="var(--blue)"
-                text={who(id)}
-                face="calm"
-                status={status}
-                crowned={id === leader}
-              />
+              <Machine size={cell * 0.7} color="var(--blue)" text={who(id)} status={status} crowned={id === leader} />
             </g>
           )
         })}

@@ -61,7 +61,6 @@ function Drawn({ shape }: { shape: Shape }) {
             size={ROBOT}
             text={name}
             color={hueColor(hue)}
-            face="calm"
             status={state === 'down' ? 'down' : 'up'}
             {...(state === 'leader' && { crowned: true, filled: true })}
           />

@@ -5,7 +5,6 @@ import { openAssignments } from '../../core/pages/open-assignments.ts'
 interface AddToCourseProps {
   item: ItemFile
   className?: string
-  disabled?: string | null
 }
 
 /** Puts a lesson into the teacher's course, and shows it there. */

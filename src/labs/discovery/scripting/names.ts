@@ -1,10 +1,9 @@
 import { type Requests, seconds, type Topic, type World } from '../../../kit/index.ts'
 import type { Operation } from '../protocol/state.ts'
-import { TITLES } from '../protocol/config.ts'
+import { MODES, TITLES } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Action, Discovery } from '../types.ts'
 import { leaderOf } from '../view-model/states.ts'
-import { MODES } from '../protocol/config.ts'
 
 export const messageTypes = [
   'RequestVote Vote Append Appended Write Written Query Waiting Answer KeepAlive Renewed Probe Alive Register',

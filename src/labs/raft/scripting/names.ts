@@ -1,8 +1,7 @@
 import type { Requests } from '../../../kit/index.ts'
-import type { Message } from '../protocol/messages.ts'
+import { type Message, READ_MODES } from '../protocol/messages.ts'
 import type { Command } from '../protocol/store.ts'
 import type { Action, Timer } from '../types.ts'
-import { READ_MODES } from '../protocol/messages.ts'
 
 const MESSAGES: Record<Message['type'], true> = {
   RequestVote: true,

@@ -34,18 +34,17 @@ interface ChartProps {
   y: Axis
   /** The size of the labels. By default, the page's small size. */
   fontSize?: number
-  className?: string
   children(plot: Plot): ReactNode
 }
 
 /** Two scales with their axes. The marks are its children. */
-export function Chart({ box, label, fontSize, className = '', children, ...axes }: ChartProps) {
+export function Chart({ box, label, fontSize, children, ...axes }: ChartProps) {
   const x = axes.x.scale.copy().range([box.x, box.x + box.width])
   const y = axes.y.scale.copy().range([box.y + box.height, box.y])
   const path: Plot['path'] = (points, curve = curveLinear) =>
     line().curve(curve).digits(1)(points.map(([a, b]) => [x(a), y(b)])) ?? ''
   return (
-    <g className={`chart ${className}`} role="img" aria-label={label} style={{ fontSize }}>
+    <g className="chart" role="img" aria-label={label} style={{ fontSize }}>
       <Ticks side="left" box={box} grid={axes.y.grid} ticks={ticksOf(axes.y, y, box.height / 40)} />
       <Ticks side="bottom" box={box} grid={axes.x.grid} ticks={apart(ticksOf(axes.x, x, box.width / 70), box)} />
       {children({ x, y, path })}

@@ -3,8 +3,7 @@ import type { ProcessId, Status } from '../../../kernel/types.ts'
 import type { Box, Point } from '../geometry.ts'
 import { textWidth } from '../text/measure.ts'
 import { pathOf, routeIn } from './layout.ts'
-import { useScene } from './scene-context.ts'
-import { StatusContext } from './scene-context.ts'
+import { StatusContext, useScene } from './scene-context.ts'
 
 /** A red cross for a crashed process, two bars for a paused one, and nothing while it runs. */
 export function StatusBadge({ status: shown, x, y, r = 12 }: Point & { status?: Status; r?: number }) {

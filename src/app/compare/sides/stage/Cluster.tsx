@@ -177,12 +177,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (
     <Server id={id} label={label} status={status}>
-      <Machine
-        {...{ size, status, color }}
-        text=""
-        face={isWorried || all.length > 1 ? 'worried' : 'calm'}
-        crowned={leads}
-      />
+      <Machine {...{ size, status, color }} face={isWorried || all.length > 1 ? 'worried' : 'calm'} crowned={leads} />
       <ValueTag {...{ name, sizes, color }} values={all} />
       <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.25} style={{ fontSize: Math.min(18, font) }}>
         {leads && size > 76 ? `${id}, leader` : size > font * 6 ? `Server ${id}` : id}

@@ -16,7 +16,7 @@ type RobotProps = Partial<ComponentProps<typeof Machine>> & { x: number; y?: num
 export function Robot({ x, y = 0, ...props }: RobotProps) {
   return (
     <g transform={`translate(${x},${y})`}>
-      <Machine color="var(--blue)" text="" face="calm" status="up" {...props} />
+      <Machine color="var(--blue)" status="up" {...props} />
     </g>
   )
 }

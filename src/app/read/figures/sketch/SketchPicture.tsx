@@ -73,8 +73,6 @@ function ThingMark({ thing, shape, label, note }: SketchLayout['things'][number]
           <Machine
             size={shape.width}
             color={hueColor(thing.hue)}
-            text=""
-            face="calm"
             status={isCrossed ? 'down' : 'up'}
             filled={thing.look === 'solid'}
           />
