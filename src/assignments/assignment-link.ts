@@ -1,7 +1,6 @@
+import { readFileLink } from '../files/saved-runs/file-link.ts'
 import { fail, ok, type Result } from '../base/result.ts'
-import { MAX_LINK, pack } from '../files/saved-runs/link.ts'
-import { cleanLink } from '../files/saved-runs/link-text.ts'
-import { unpack } from '../files/saved-runs/read-link.ts'
+import { pack } from '../files/saved-runs/link.ts'
 import { type Assignment, type AssignmentFile, assignmentIn, type Catalogue, problemText } from './assignment.ts'
 import { studentsCopy } from './model-answers.ts'
 
@@ -22,26 +21,8 @@ export function writeTitledLink(kind: 'assignment' | 'course', file: { title: st
 }
 
 export async function readAssignmentLink(fragment: string, from: Catalogue): Promise<Result<Assignment>> {
-  const file = await readTitledLink('assignment', fragment)
+  const file = await readFileLink('assignment', fragment)
   if (!file.ok) return file
   const read = await assignmentIn(file.value, from)
   return 'why' in read ? fail(`This assignment cannot be opened. ${problemText(read)}`) : ok(read)
-}
-
-/** The unchecked file in a link of at most `most` characters. */
-export async function readTitledLink(
-  kind: 'assignment' | 'course',
-  fragment: string,
-  most = MAX_LINK,
-): Promise<Result<unknown>> {
-  const text = cleanLink(fragment)
-  const [format = '', , packed = ''] = text.slice(`${kind}=`.length).split('.')
-  if (text.length > most)
-    return fail(`This link is too long: expected at most ${most} characters, found ${text.length}`)
-  if (/^\d{1,6}$/.test(format) && format !== '1')
-    return fail(`This ${kind} link has format ${format}, and this page reads only format 1`)
-  const file = await unpack(packed)
-  return file === null
-    ? fail(`This ${kind} link is damaged: a part is missing or was changed. Copy it again`)
-    : ok(file)
 }

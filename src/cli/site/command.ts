@@ -1,9 +1,9 @@
 import { cp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+import { readFileLink } from '../../files/saved-runs/file-link.ts'
 import { hashString } from '../../base/hash.ts'
 import { type AssignmentFile, hasPractice, protectionOf } from '../../assignments/assignment.ts'
-import { readTitledLink } from '../../assignments/assignment-link.ts'
 import type { CourseFile } from '../../assignments/course/course-file.ts'
 import { writeCourseLink } from '../../assignments/course/course-link.ts'
 import { assignmentsOf } from '../../assignments/course/course-secrets.ts'
@@ -103,7 +103,7 @@ function encodeLike(bytes: Uint8Array, text: string): Uint8Array {
 /** The assignments that a site's page publishes. */
 async function assignmentsIn(page: string): Promise<AssignmentFile[]> {
   const [, link = ''] = new RegExp(`${TAG} content="([^"]*)"`).exec(page) ?? []
-  const read = await readTitledLink('course', link, Infinity)
+  const read = await readFileLink('course', link, Infinity)
   return read.ok ? assignmentsOf(read.value as CourseFile) : []
 }
 

@@ -1,9 +1,8 @@
-import { fail, ok, type Result } from '../../base/result.ts'
+import { readFileLink } from './file-link.ts'
+import type { Result } from '../../base/result.ts'
 import type { SidesFile } from '../comparison/sides-schema.ts'
 import type { ScenarioFile } from '../scenario/scenario-schema.ts'
-import { MAX_LINK, pack } from './link.ts'
-import { cleanLink } from './link-text.ts'
-import { unpack } from './read-link.ts'
+import { pack } from './link.ts'
 
 export type LessonFile = ScenarioFile | SidesFile
 
@@ -29,13 +28,4 @@ export function withoutNotes<F extends LessonFile>(file: F): F {
 }
 
 /** The unchecked scenario file in a fragment. */
-export async function readLessonLink(fragment: string): Promise<Result<unknown>> {
-  const text = cleanLink(fragment)
-  const [format = '', , packed = ''] = text.slice('lesson='.length).split('.')
-  if (text.length > MAX_LINK)
-    return fail(`This link is too long: expected at most ${MAX_LINK} characters, found ${text.length}`)
-  if (/^\d{1,6}$/.test(format) && format !== '1')
-    return fail(`This lesson link has format ${format}, and this page reads only format 1`)
-  const file = await unpack(packed)
-  return file === null ? fail('This lesson link is damaged: a part is missing or was changed on its way') : ok(file)
-}
+export const readLessonLink = (fragment: string): Promise<Result<unknown>> => readFileLink('lesson', fragment)

@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readFileLink } from '../../files/saved-runs/file-link.ts'
 import { type Assignment, type AssignmentFile, assignmentIn } from '../../assignments/assignment.ts'
-import { readTitledLink, writeAssignmentLink } from '../../assignments/assignment-link.ts'
+import { writeAssignmentLink } from '../../assignments/assignment-link.ts'
 import type { Row } from '../../assignments/marks.ts'
 import { type PracticeTask, variantsOf } from '../../assignments/practice-task.ts'
 import { newSecret, originOf, withoutSecret, withSecret } from '../../assignments/secret.ts'
@@ -63,7 +64,7 @@ it('the teacher’s copy gives the marks and the worked answers, and no output h
 })
 
 it('the students’ link and a hand-in hold only the hash of the secret', async () => {
-  const link = await readTitledLink('assignment', writeAssignmentLink(TEACHERS))
+  const link = await readFileLink('assignment', writeAssignmentLink(TEACHERS))
   expect(link).toEqual({ ok: true, value: { ...SET, secretHash: '3eb1bd439947eb762998e566ccc2e099' } })
   expect(await handInFor(TEACHERS)).toBe(HAND_IN)
   expect(HAND_IN).not.toMatch(new RegExp(`${SECRET}|seed`))

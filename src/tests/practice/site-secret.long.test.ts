@@ -2,9 +2,9 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readFileLink } from '../../files/saved-runs/file-link.ts'
 import { roughText } from '../../base/decode-text.ts'
 import type { AssignmentFile } from '../../assignments/assignment.ts'
-import { readTitledLink } from '../../assignments/assignment-link.ts'
 import type { CourseFile } from '../../assignments/course/course-file.ts'
 import { writeCourseLink } from '../../assignments/course/course-link.ts'
 import { assignmentsOf } from '../../assignments/course/course-secrets.ts'
@@ -39,7 +39,7 @@ async function publish(course: string, out = join(scratch().folder, 'site')) {
   const finished = await netsplit('site', course, '--out', out)
   expect(finished.status, finished.stderr).toBe(0)
   const [, link = ''] = /content="(.*)"/.exec(readFileSync(join(out, 'index.html'), 'utf8')) ?? []
-  const read = await readTitledLink('course', link, Infinity)
+  const read = await readFileLink('course', link, Infinity)
   return { ...finished, out, assignments: read.ok ? assignmentsOf(read.value as CourseFile) : [] }
 }
 
