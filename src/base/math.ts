@@ -102,3 +102,10 @@ const C = [
   2.938163982698783,
 ]
 const D = [7.784695709041462e-3, 3.224671290700398e-1, 2.445134137142996, 3.754408661907416]
+
+/** x to a whole power, by multiplication. */
+export function power(x: number, n: number): number {
+  let product = 1
+  for (let i = 0; i < n; i++) product *= x
+  return product
+}

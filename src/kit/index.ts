@@ -16,7 +16,7 @@ export { decodeText } from '../base/decode-text.ts'
 export { hashName, hashString, mix, mixNumber, mixString, mixValue } from '../base/hash.ts'
 export { LayeredMap } from '../base/layered-map.ts'
 export { Log } from '../base/log.ts'
-export { ceilLog10, ceilLog2, exp, ln } from '../base/math.ts'
+export { ceilLog10, ceilLog2, exp, ln, power } from '../base/math.ts'
 export { demandBytes } from '../base/murmur/demand.ts'
 export {
   cassandraToken,

@@ -1,6 +1,6 @@
+import { scriptedChanges } from '../../features/survey/row-run.ts'
 import type { Sided } from '../../files/comparison/sides.ts'
 import type { ConfigFile } from '../../features/definition/config-file.ts'
-import { readFields } from '../../features/definition/config.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { whyUnused } from '../../features/definition/unused-settings.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
@@ -58,11 +58,5 @@ function configsOf(run: Loaded): object[] {
 /** The settings that exact commands and the script change during the run. */
 function changesOf({ lab, scenario }: Loaded): object[] {
   const exact = scenario.run.commands.flatMap(({ command }) => (command.type === 'configure' ? [command.config] : []))
-  const scripted = scenario.script
-    .flatMap((part) => part.do)
-    .flatMap(({ configure }) => {
-      const read = typeof configure === 'object' && configure !== null ? readFields(lab, configure) : null
-      return read?.ok === true ? [read.value] : []
-    })
-  return [...exact, ...scripted]
+  return [...exact, ...scriptedChanges(lab, scenario.script)]
 }

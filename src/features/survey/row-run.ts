@@ -90,15 +90,18 @@ function overruledPart(lab: AnyLab, part: ScriptPart, fixed: FixedSettings): Scr
   return { ...part, do: rest, ...(rest.length === 0 && part.do.length > 0 && { title: null, say: null }) }
 }
 
-/** The changes of the configuration that the commands make, and then those of the script. */
-function changesIn(lab: AnyLab, { run, script }: ScriptedRun): object[] {
-  const scripted = script
+/** The valid changes of the configuration that a script makes. */
+export const scriptedChanges = (lab: AnyLab, script: ScriptedRun['script']): object[] =>
+  script
     .flatMap((part) => part.do)
     .flatMap(({ configure }) => {
       const read = typeof configure === 'object' && configure !== null ? readFields(lab, configure) : null
       return read?.ok === true ? [read.value] : []
     })
-  return [...run.commands.flatMap(({ command }) => changeOf(command) ?? []), ...scripted]
+
+/** The changes of the configuration that the commands make, and then those of the script. */
+function changesIn(lab: AnyLab, { run, script }: ScriptedRun): object[] {
+  return [...run.commands.flatMap(({ command }) => changeOf(command) ?? []), ...scriptedChanges(lab, script)]
 }
 
 /** The configuration at the start and after each change, and why the first invalid one is so. */

@@ -1,4 +1,5 @@
 import { useCallback, useState } from 'react'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 import { MAX_NAME } from '../../../assignments/hand-in.ts'
 import { plainId, type PracticeTask, variantsOf } from '../../../assignments/practice-task.ts'
 import { readResponse, type Responses } from '../../../practice/answer.ts'
@@ -19,13 +20,7 @@ export function Homework({ task }: { task: PracticeTask }) {
 function AskForId() {
   const [id, setId] = useState('')
   return (
-    <form
-      className="student-id"
-      onSubmit={(event) => {
-        event.preventDefault()
-        changeWork({ id })
-      }}
-    >
+    <form className="student-id" onSubmit={onSubmit(() => changeWork({ id }))}>
       <Heading>Your own questions</Heading>
       <TextField
         required

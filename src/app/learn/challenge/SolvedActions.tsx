@@ -1,5 +1,6 @@
 import scenarios from 'virtual:scenarios'
 import { useEffect, useState } from 'react'
+import { onSubmit } from '../../frame/controls/on-submit.ts'
 import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
@@ -11,13 +12,7 @@ export function HandInForm({ handIn }: { handIn(student: string): Promise<string
   const [name, setName] = useState('')
   const [saved, setSaved] = useState<string | null>(null)
   return (
-    <form
-      className="challenge-hand-in"
-      onSubmit={(event) => {
-        event.preventDefault()
-        void handIn(name).then(setSaved)
-      }}
-    >
+    <form className="challenge-hand-in" onSubmit={onSubmit(() => handIn(name).then(setSaved))}>
       <p role="status" title={saved ?? undefined}>
         {saved !== null && 'Saved. Send this file to your teacher.'}
       </p>

@@ -4,6 +4,7 @@ import {
   type Listeners,
   type Micros,
   ms,
+  power,
   Random,
   SECOND,
   type SetupChange,
@@ -268,11 +269,4 @@ function falseDeaths(seed: number, config: Partial<GossipConfig>): number {
   }
   simulation.advanceTo(120 * SECOND)
   return wrong
-}
-
-/** x to a whole power, by multiplication. */
-function power(x: number, n: number): number {
-  let product = 1
-  for (let i = 0; i < n; i++) product *= x
-  return product
 }

@@ -1,3 +1,5 @@
+import { power } from '../../../../kit/index.ts'
+
 /** How two armies agree on an attack: this many messages in turns, each carried by this many messengers. */
 export interface Tactic {
   /** The number of messages, including the order. */
@@ -74,10 +76,3 @@ function arrivedOf({ words, copies }: Tactic, lost: number): number {
 }
 
 const isCount = (x: number): boolean => Number.isInteger(x) && x >= 1 && x <= 1000
-
-/** x to a whole power, by multiplication. */
-function power(x: number, n: number): number {
-  let product = 1
-  for (let i = 0; i < n; i++) product *= x
-  return product
-}
