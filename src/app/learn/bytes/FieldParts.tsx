@@ -1,3 +1,4 @@
+import { Stroke } from '../../../ui/stage/figures/Stroke.tsx'
 import { Label } from '../../../ui/stage/text/Label.tsx'
 import { type Format, FORMAT_NAMES, type Piece } from '../../../wire/codec/schema.ts'
 import { Drawing } from '../../frame/tools/Drawing.tsx'
@@ -62,12 +63,7 @@ function Part({ bytes, role, format, cell }: Pick<Piece, 'bytes' | 'role'> & { f
       ))}
       {role !== 'syntax' && (
         <>
-          <path
-            d={`M4,${cell + 3}v4H${bytes.length * cell - 4}v-4`}
-            fill="none"
-            stroke="var(--dim)"
-            strokeWidth={1.5}
-          />
+          <Stroke d={`M4,${cell + 3}v4H${bytes.length * cell - 4}v-4`} width={1.5} />
           <Label
             text={role}
             x={(bytes.length * cell) / 2}

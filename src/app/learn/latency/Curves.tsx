@@ -1,4 +1,5 @@
 import type { ScaleLinear } from 'd3'
+import { Stroke } from '../../../ui/stage/figures/Stroke.tsx'
 import { SECOND } from '../../../base/units.ts'
 import { Label } from '../../../ui/stage/text/Label.tsx'
 import { bySecond, type Request } from './requests.ts'
@@ -54,11 +55,10 @@ export function Curves({ requests, x, y, alert }: CurvesProps) {
       {alert !== undefined && <Limit left={left} right={x(last.from) + wide} y={Math.max(top, y(alert))} />}
       {METRICS.map(([name, color]) => (
         <g key={name}>
-          <path
+          <Stroke
             d={`M${seconds.map((one) => `${x(one.from)},${y(one[name])}h${wide}`).join('L')}`}
-            fill="none"
-            stroke={color}
-            strokeWidth={3}
+            color={color}
+            width={3}
           />
           <Label text={name} x={x(last.from) + wide + 8} y={ends[name]} anchor="start" weight={700} color={color} />
         </g>

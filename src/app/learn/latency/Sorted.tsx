@@ -1,4 +1,5 @@
 import { scaleLinear } from 'd3'
+import { Stroke } from '../../../ui/stage/figures/Stroke.tsx'
 import { clamp } from '../../../ui/stage/geometry.ts'
 import { Label } from '../../../ui/stage/text/Label.tsx'
 import type { Size } from '../../../ui/use-size.ts'
@@ -56,13 +57,7 @@ export function Sorted({ room: { width, height }, requests }: { room: Size; requ
           <g key={name}>
             <Label text={name} x={at} y={10} size={17} weight={620} color={color} />
             <Label text={msText(ms)} x={at} y={38} size={narrow ? 18 : 28} weight={720} color={color} />
-            <path
-              d={`M${at},58L${x},76V${y(ms) - 4}`}
-              fill="none"
-              stroke={color}
-              strokeWidth={1.5}
-              strokeDasharray={k === 0 ? '6 6' : undefined}
-            />
+            <Stroke d={`M${at},58L${x},76V${y(ms) - 4}`} color={color} width={1.5} dash={k === 0 && '6 6'} />
           </g>
         )
       })}

@@ -1,4 +1,5 @@
 import { scaleLinear } from 'd3'
+import { Stroke } from '../../../../ui/stage/figures/Stroke.tsx'
 import { SECOND } from '../../../../base/units.ts'
 import { leadershipOf, meanOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
@@ -104,12 +105,7 @@ function Picture({ values: { trip, timeout }, width, height }: PictureProps<V>) 
       <rect x={left} y={top - 32} width={Math.max(3, x(timeout) - left)} height={22} rx={6} fill="var(--violet)" />
       <path d={`M${left},${top}H${width - 14}M${left},${bottom}H${width - 14}`} stroke="var(--line-strong)" />
       <path d={`M${x(timeout)},${top - 32}V${bottom}`} stroke="var(--violet)" strokeWidth={2} strokeDasharray="5 6" />
-      <path
-        d={`M${left},${top}L${x(trip / 2)},${bottom}L${x(trip)},${top}`}
-        fill="none"
-        stroke="var(--blue)"
-        strokeWidth={3.5}
-      />
+      <Stroke d={`M${left},${top}L${x(trip / 2)},${bottom}L${x(trip)},${top}`} color="var(--blue)" width={3.5} />
       <circle cx={x(trip)} cy={top} r={8} fill={color} />
       {trips >= ENOUGH && (
         <g transform={`translate(${x(trip) + 26},${top + 22})`}>

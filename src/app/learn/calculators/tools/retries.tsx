@@ -1,4 +1,5 @@
 import { linkVertical, range } from 'd3'
+import { Stroke } from '../../../../ui/stage/figures/Stroke.tsx'
 import { triesOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { retriesTrial } from '../../../../calculators/trials.ts'
@@ -61,13 +62,7 @@ function Picture({ values: { tries, layers }, width, height }: PictureProps<V>) 
         : range(count).map((i) => link({ source: [parent(i), y(k - 1) + 12], target: [x(k, i), y(k) - r - 3] }))
     return (
       <g key={k}>
-        <path
-          d={links.join('')}
-          fill="none"
-          stroke="var(--blue)"
-          strokeOpacity={0.4}
-          strokeWidth={Math.min(2.5, r / 2)}
-        />
+        <Stroke d={links.join('')} color="var(--blue)" opacity={0.4} width={Math.min(2.5, r / 2)} />
         {range(count).map((i) =>
           k === layers ? (
             <Cross key={i} x={x(k, i)} y={y(k)} r={r * 0.7} />
