@@ -30,7 +30,7 @@ export class Boundary extends Component<BoundaryProps, { why: string | null }> {
     const { why } = this.state
     if (why === null) return children
     return (
-      <div className="broken" role="alert" data-over={onClose && ''}>
+      <div className="row broken" role="alert" data-over={onClose && ''}>
         <p>
           {name} could not be drawn; the run goes on. The error was: {why}
         </p>

@@ -50,7 +50,7 @@ export function ArmedBar({ tool }: { tool: 'crash' | 'cut' }) {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys belong to the buttons inside
     <div
       ref={bar}
-      className="armed-bar"
+      className="row armed-bar"
       role="group"
       aria-label={tool === 'crash' ? 'What to crash' : 'Where to cut'}
       tabIndex={-1}

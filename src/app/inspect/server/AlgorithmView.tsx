@@ -56,7 +56,7 @@ interface TitleProps extends Pick<AlgorithmProps, 'onAlgorithm'> {
 function Title({ algorithm, inUse, onAlgorithm, isOnSlides }: TitleProps) {
   const options = inUse.map(({ id, title }) => ({ value: id, label: title }))
   return (
-    <div className="algorithm-head">
+    <div className="row algorithm-head">
       {inUse.length > 1 ? (
         <Select
           className="algorithm-title"

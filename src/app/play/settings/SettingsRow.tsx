@@ -145,7 +145,7 @@ function DistributionRow({ field, onChange }: RowProps<DistributionField>) {
           onChange={(kind) => setProblem(commit(choice, kind, onChange))}
         />
       </div>
-      <div className="setting-parts">
+      <div className="row setting-parts">
         {parts.map((part) => (
           <Part
             key={part.id}

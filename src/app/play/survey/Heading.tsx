@@ -20,7 +20,7 @@ export function Heading({ chart }: { chart: Chart }) {
   const options = [...comparisons, { value: NOTHING, label: 'Nothing' }]
   if (chart.back)
     return (
-      <header className="survey-heading">
+      <header className="row survey-heading">
         <h2>{plan.question.title}</h2>
         <p>
           {plan.does} {plan.changes}
@@ -28,7 +28,7 @@ export function Heading({ chart }: { chart: Chart }) {
       </header>
     )
   return (
-    <header className="survey-heading">
+    <header className="row survey-heading">
       <QuestionMenu chart={chart} />
       <div className="survey-choices" data-picture="none">
         {'until' in measure && (

@@ -51,7 +51,7 @@ function Disagreements({ view, matrix }: { view: GossipView; matrix: readonly st
   })
   if (lines.length === 0) return <p className="dim">Nowhere: all that run believe the same.</p>
   return (
-    <ul className="gossip-lines">
+    <ul className="plain-list gossip-lines">
       {lines.slice(0, MAX_LINES).map(({ id, words, most }) => (
         <li key={id}>
           <strong>{id}</strong> is {words}, and {most} to the others

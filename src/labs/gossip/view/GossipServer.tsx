@@ -84,7 +84,7 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
       )}
       <Section title="Still to tell">
         {queue.length === 0 && <p className="dim">Nothing: it gossips no more until there is news.</p>}
-        <ul className="gossip-lines">
+        <ul className="plain-list gossip-lines">
           {queue.map(({ text, times }) => (
             <li key={text}>
               <span className="mono">{text}</span>: told {times} of {focus.limit} times
@@ -152,7 +152,7 @@ function Strangers({ focus, unknown }: { focus: FocusView; unknown: readonly str
   if (unknown.length === 0) return null
   return (
     <Section title="Unknown to it">
-      <ul className="gossip-lines">
+      <ul className="plain-list gossip-lines">
         {unknown.slice(0, MAX_STRANGERS).map((id) => (
           <li key={id}>
             <strong>{id}</strong> <Why holder={focus.id} about={id} standing="unknown" />

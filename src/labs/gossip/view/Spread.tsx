@@ -50,7 +50,7 @@ const LINES = {
 }
 
 const Legend = ({ serf }: { serf: boolean }) => (
-  <ul className="gossip-lines dim">
+  <ul className="plain-list gossip-lines dim">
     <Meaning of="measured" text="this run" />
     <Meaning of="theory" text="expected, if all servers tick together" />
     <Meaning of="own" text="expected, if each server ticks at its own times" />

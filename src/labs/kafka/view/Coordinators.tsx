@@ -42,7 +42,7 @@ export function TransactionList({ view, transactions }: { view: KafkaView; trans
           <b>{id}:</b> {state}, producer epoch {epoch}
         </p>
       ))}
-      <ol className="kafka-requests">
+      <ol className="plain-list kafka-requests">
         {latest.toReversed().map(({ name, client, state, error, values }) => (
           <li key={name} data-state={state === 'committed' ? 'ok' : state}>
             <span>

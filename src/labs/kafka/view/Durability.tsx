@@ -7,7 +7,7 @@ export function Durability({ view, world, dispatch }: LabProps<KafkaView>) {
   const { minInsync, crash } = world.config as KafkaConfig
   const counts = Array.from({ length: Math.max(minInsync, view.controller.brokers.length) }, (_, i) => i + 1)
   return (
-    <div className="kafka-choices">
+    <div className="row kafka-choices">
       <label>
         min.insync.replicas
         <select

@@ -87,7 +87,7 @@ function Requests({ producer: { id, requests }, lost }: { producer: ProducerView
     <section aria-label={`Records of ${id}`}>
       <h3>Records sent by {id}</h3>
       {requests.length === 0 && <p className="dim">It has written nothing yet.</p>}
-      <ol className="kafka-requests">
+      <ol className="plain-list kafka-requests">
         {requests
           .toSorted((a, b) => Number(a.isPoem) - Number(b.isPoem) || b.line - a.line)
           .slice(0, 12)

@@ -164,7 +164,7 @@ function Faults(props: { contents: MessageContents | null; onAct(action: Message
           Say “{label}” instead
         </Tool>
       ))}
-      <div className="message-buttons">
+      <div className="row message-buttons">
         {buttons(false)}
         {contents !== null && (
           <Tool disabled={fixed} onClick={onEdit}>
@@ -172,7 +172,7 @@ function Faults(props: { contents: MessageContents | null; onAct(action: Message
           </Tool>
         )}
       </div>
-      <div className="message-buttons">
+      <div className="row message-buttons">
         <span aria-hidden="true">Delay by</span>
         {buttons(true)}
       </div>

@@ -52,7 +52,7 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
           </label>
         ))}
       </div>
-      <div className="raft-change-actions">
+      <div className="row raft-change-actions">
         {asking('Change one server', single, { op: 'simple', changes })}
         {asking('Joint change', joint, { op: 'enterJoint', changes, autoLeave })}
         <label>

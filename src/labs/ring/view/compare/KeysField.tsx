@@ -45,7 +45,7 @@ function OwnKeys() {
           onChange={(typed) => change({ text: typed })}
         />
       ) : (
-        <p className="ring-line-up compare-text">
+        <p className="row ring-line-up compare-text">
           {grouped(file.keys.length)} keys from {file.name}
           <button type="button" className="button small" onClick={() => change({ file: null })}>
             Type them instead

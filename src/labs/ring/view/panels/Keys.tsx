@@ -80,7 +80,7 @@ function Copies({ view, entry }: { view: RingLabView; entry: KeyView }) {
 function Window({ view, setWindow }: Pick<LabProps<RingLabView>, 'view' | 'setWindow'>) {
   const last = view.keyCount - view.keys.length
   return (
-    <p className="ring-line-up">
+    <p className="row ring-line-up">
       <input
         type="range"
         className="slider"

@@ -19,7 +19,7 @@ function Ladder({ view, begin }: LabProps<RingLabView>) {
   const here = LADDER.find(({ layout }) => layout === view.layout)
   return (
     <Section title="From one server to the ring">
-      <div className="ring-line-up" role="group" aria-label="Setups; each begins a new run">
+      <div className="row ring-line-up" role="group" aria-label="Setups; each begins a new run">
         {LADDER.map(({ layout, title, about, servers }, i) => (
           <Tool
             key={layout}

@@ -15,7 +15,7 @@ export function Quorum({ view, world, dispatch }: LabProps<RingLabView>) {
     )
   return (
     <div className="section">
-      <div className="ring-line-up">
+      <div className="row ring-line-up">
         {(['n', 'w', 'r'] as const).map((name) => (
           <Stepper
             key={name}

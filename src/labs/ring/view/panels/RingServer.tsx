@@ -129,7 +129,7 @@ function Tokens({ view, server, dispatch }: LabProps<RingLabView> & { server: Se
   return (
     <Section title={`Tokens: ${tokens.length}`}>
       <form
-        className="ring-line-up"
+        className="row ring-line-up"
         onSubmit={(event) => {
           event.preventDefault()
           move()

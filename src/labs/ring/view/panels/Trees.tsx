@@ -32,7 +32,7 @@ export function Trees({ view, selected, onSelect, dispatch, setWindow }: LabProp
         : null
   return (
     <Section title="Merkle trees over what both should hold">
-      <div className="ring-line-up">
+      <div className="row ring-line-up">
         <ServerSelect label="First server" className="small" servers={servers} value={left.id} onChange={onSelect} />
         <span>with</span>
         <ServerSelect label="Second server" className="small" servers={others} value={right.id} onChange={setOther} />

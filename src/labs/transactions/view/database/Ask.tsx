@@ -13,7 +13,7 @@ export function Ask({ database, dispatch, onRun }: DatabaseProps & { onRun(): vo
     onRun()
   }
   return (
-    <form className="tx-ask" aria-label="Ask the database" onSubmit={run}>
+    <form className="row tx-ask" aria-label="Ask the database" onSubmit={run}>
       <strong>Or run one statement now</strong>
       <select
         className="select"

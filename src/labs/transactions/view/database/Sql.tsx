@@ -105,7 +105,7 @@ function Tools({ view, world, begin, study }: Props) {
   }
   const loaded = findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []
   return (
-    <div className="tx-sql-tools">
+    <div className="row tx-sql-tools">
       <Tool className="button primary" disabled={begin === undefined ? 'not here' : null} onClick={read}>
         {isReading ? 'Reading…' : 'Load into the sessions'}
       </Tool>

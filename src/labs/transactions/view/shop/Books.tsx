@@ -67,7 +67,7 @@ export function Disks({ view: { shop }, onSelect }: Props) {
             : `In the outbox: ${shop.outbox.map(({ order }) => order).join(', ')}.`}
         </p>
       )}
-      <ul className="shop-disks">
+      <ul className="plain-list shop-disks">
         {shop.disks.map(({ id, lines, promises }) => (
           <li key={id}>
             <button type="button" className="link-button" onClick={() => onSelect(id)}>

@@ -106,7 +106,7 @@ function Desk({ workspace, warning, marks }: CardProps & { workspace: Workspace 
           onChange={workspace.edit}
           onRun={run}
         />
-        <ul className="bench-problems" aria-live="polite">
+        <ul className="plain-list bench-problems" aria-live="polite">
           {marked.slice(0, MAX_PROBLEMS).map((one) => (
             <li key={`${one.from} ${one.text}`}>{`Line ${one.line}: ${one.text}`}</li>
           ))}

@@ -23,7 +23,7 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
     <div className="bench-task">
       <Picker title={exercise.title} tools={tools} />
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long task scrolls */}
-      <div className="bench-words" role="group" aria-label="Task" tabIndex={0}>
+      <div className="row bench-words" role="group" aria-label="Task" tabIndex={0}>
         <p>{withCode(paragraphs.join('\n'))}</p>
         {names !== undefined && !showsCrash && <p className="bench-names">{withCode(names)}</p>}
         {parts.some(isRow) && names === undefined && (
