@@ -1,3 +1,4 @@
+import { firstWhere } from '../../base/collections/binary-search.ts'
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Checkpoint } from '../../kernel/simulation.ts'
@@ -75,14 +76,8 @@ export class Checkpoints {
   }
 
   #last(fits: (saved: SavedMoment) => boolean): SavedMoment {
-    let low = 0
-    let high = this.#checkpoints.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      if (fits(this.#checkpoints[middle] as SavedMoment)) low = middle
-      else high = middle - 1
-    }
-    return must(this.#checkpoints[low], 'the checkpoint at the start of a run')
+    const next = firstWhere(1, this.#checkpoints.length, (i) => !fits(this.#checkpoints[i] as SavedMoment))
+    return must(this.#checkpoints[next - 1], 'the checkpoint at the start of a run')
   }
 
   /** Removes the checkpoint whose removal leaves the smallest gap. */

@@ -9,8 +9,7 @@ export function monitorsOf({ monitors, watches }: AnyLab, config: object): reado
   const chosen = monitors.filter(({ name }) => watches(name, config))
   const names = chosen.map(({ name }) => name).join('\n')
   const known = getOrInsert(lists, monitors, () => new Map())
-  const list = getOrInsert(known, names, () => chosen)
-  return list
+  return getOrInsert(known, names, () => chosen)
 }
 
 const lists = new WeakMap<readonly Monitor<LabTypes>[], Map<string, readonly Monitor<LabTypes>[]>>()

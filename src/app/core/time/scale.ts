@@ -1,3 +1,4 @@
+import { firstWhere } from '../../../base/collections/binary-search.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { EventLine } from '../../../engine/messages.ts'
 import type { Tone } from '../../../features/narration/sentence.ts'
@@ -37,16 +38,9 @@ export function storiesAt(stories: readonly EventLine[], at: Micros): readonly E
   )
 }
 
-/** Binary search for the length of the prefix that satisfies `isSo`. */
+/** The length of the prefix that satisfies `isSo`. */
 function countOf(stories: readonly EventLine[], isSo: (story: EventLine) => boolean): number {
-  let low = 0
-  let high = stories.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (isSo(stories[middle] as EventLine)) low = middle + 1
-    else high = middle
-  }
-  return low
+  return firstWhere(0, stories.length, (i) => !isSo(stories[i] as EventLine))
 }
 
 /** Whether a story gets a mark on the scrubber and in the diagram: a loss, an outcome, or a command. */

@@ -1,4 +1,4 @@
-import { exp, ln } from '../../../kit/index.ts'
+import { exp, firstWhere, ln } from '../../../kit/index.ts'
 
 const MAX_CONFIRMATIONS = 100_000
 /** The double spends that the page plays for one setting. */
@@ -21,14 +21,7 @@ const MOST_SEARCHED = 2048
 export function safeDepth(share: number): number | null {
   const isSafe = (depth: number): boolean => overtakes(share, depth).ahead < SAFE
   if (!isSafe(MOST_SEARCHED)) return null
-  let low = 0
-  let high = MOST_SEARCHED
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (isSafe(middle)) high = middle
-    else low = middle + 1
-  }
-  return low
+  return firstWhere(0, MOST_SEARCHED, isSafe)
 }
 
 function expectShare(name: string, value: number): void {

@@ -1,4 +1,4 @@
-import { getOrInsert, type ProcessId, startOf, type World } from '../../../kit/index.ts'
+import { firstWhere, getOrInsert, type ProcessId, startOf, type World } from '../../../kit/index.ts'
 import type { Entry, EntryLog } from '../protocol/log/entry.ts'
 import { decode } from '../protocol/snapshots/snapshot-value.ts'
 import type { Start } from '../protocol/start.ts'
@@ -46,14 +46,10 @@ export function highestWritten(world: World<Raft>, recent: readonly Entry[]): Ra
 /** The first index after all snapshots at which the logs differ. By Log Matching they differ at every later one too. */
 export function forkOf(logs: readonly EntryLog[]): number | null {
   const longest = Math.max(0, ...logs.map(({ length }) => length))
-  let low = Math.max(0, ...logs.map(({ first }) => first)) + 1
-  let high = longest + 1
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (logs.every((log) => log.at(middle - 1)?.term === logs[0]?.at(middle - 1)?.term)) low = middle + 1
-    else high = middle
-  }
-  return low > longest ? null : low
+  const first = Math.max(0, ...logs.map((log) => log.first)) + 1
+  const differ = (index: number) => logs.some((log) => log.at(index - 1)?.term !== logs[0]?.at(index - 1)?.term)
+  const fork = firstWhere(first, longest + 1, differ)
+  return fork > longest ? null : fork
 }
 
 /** The first two entries of one index that differ. After a lost disk, equal terms do not imply equal entries. */

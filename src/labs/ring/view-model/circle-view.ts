@@ -1,4 +1,4 @@
-import { mix, type ProcessId } from '../../../kit/index.ts'
+import { firstWhere, mix, type ProcessId } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import { rangeOf } from '../protocol/placement.ts'
 import type { Circle } from '../protocol/store/view.ts'
@@ -46,14 +46,8 @@ const CIRCLE = 4294967296
 
 /** The index of the first token at or after a position, wrapping around. */
 export function tokenAt({ at }: CircleView, place: number): number {
-  let low = 0
-  let high = at.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((at[middle] as number) < place) low = middle + 1
-    else high = middle
-  }
-  return low === at.length ? 0 : low
+  const next = firstWhere(0, at.length, (i) => (at[i] as number) >= place)
+  return next === at.length ? 0 : next
 }
 
 /** The owner of a position, as an index into the view's servers. */

@@ -1,3 +1,4 @@
+import { firstWhere } from '../../../../kit/index.ts'
 import { CAPITALS, CASE_IGNORABLE, CASED, HAN, INVISIBLE, LETTERS, MARKS, SHIFTS } from './unicode.ts'
 
 const numbers = (table: string): number[] => table.split(' ').map((digits) => Number.parseInt(digits, 36))
@@ -12,14 +13,7 @@ const small = new Map(pointsOf(CAPITALS).map((point, i) => [point, point + (shif
 
 /** A point is inside a range if an odd number of edges is at or below it. */
 function isIn(edges: readonly number[], point: number): boolean {
-  let low = 0
-  let high = edges.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((edges[middle] as number) <= point) low = middle + 1
-    else high = middle
-  }
-  return low % 2 === 1
+  return firstWhere(0, edges.length, (i) => (edges[i] as number) > point) % 2 === 1
 }
 
 function setOf(table: string): (point: number) => boolean {

@@ -1,4 +1,4 @@
-import { draw, exp, ln, stream, u64, utf8 } from '../../../../kit/index.ts'
+import { draw, exp, firstWhere, ln, stream, u64, utf8 } from '../../../../kit/index.ts'
 import type { HashFunction } from '../../protocol/hash/hash-function.ts'
 
 /** Keys to place, and how often each is asked for. */
@@ -87,14 +87,7 @@ function zipf({ count, distinct, exponent, seed }: Extract<KeySource, { type: 'z
 }
 
 function firstAbove(upTo: Float64Array, x: number): number {
-  let low = 0
-  let high = upTo.length - 1
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((upTo[middle] as number) > x) high = middle
-    else low = middle + 1
-  }
-  return low
+  return firstWhere(0, upTo.length - 1, (i) => (upTo[i] as number) > x)
 }
 
 function demand(field: string, value: number): void {
