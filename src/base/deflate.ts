@@ -1,4 +1,5 @@
 import { deflateSync, strToU8 } from 'fflate'
+import { joinBytes } from './collections/lists.ts'
 
 /** The stream API used here. Browsers and Node have it, but the engine's type library does not. */
 interface ByteStream {
@@ -33,21 +34,11 @@ async function pass(bytes: Uint8Array, stream: ByteStream, most: number): Promis
   let length = 0
   for (;;) {
     const { done, value } = await reader.read()
-    if (done || value === undefined) return join(chunks, length)
+    if (done || value === undefined) return joinBytes(chunks)
     chunks.push(value)
     length += value.length
     if (length <= most) continue
     await reader.cancel()
     return null
   }
-}
-
-function join(chunks: readonly Uint8Array[], length: number): Uint8Array {
-  const all = new Uint8Array(length)
-  let at = 0
-  for (const chunk of chunks) {
-    all.set(chunk, at)
-    at += chunk.length
-  }
-  return all
 }

@@ -270,7 +270,7 @@ export {
 } from './client.ts'
 export { constant, networkWith, uniform } from './network.ts'
 export { type Listeners, type SetupChange, setupWith, simulate } from './simulate.ts'
-export { stateOfKind } from './states.ts'
+export { runningServers, stateOfKind } from './states.ts'
 export { fromVersion, type Versioned } from './versions.ts'
 export { type ClientFields, clientFields, type ProcessFields, processFields } from './view-fields.ts'
 export {

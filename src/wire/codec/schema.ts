@@ -1,3 +1,5 @@
+import { joinBytes } from '../../base/collections/lists.ts'
+
 export const FORMATS = ['json', 'tlv', 'protobuf'] as const
 export type Format = (typeof FORMATS)[number]
 
@@ -116,12 +118,4 @@ export const pathText = (path: Path): string =>
 
 export const lengthOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { bytes }) => sum + bytes.length, 0)
 
-export function bytesOf(pieces: readonly Piece[]): Uint8Array {
-  const all = new Uint8Array(lengthOf(pieces))
-  let at = 0
-  for (const { bytes } of pieces) {
-    all.set(bytes, at)
-    at += bytes.length
-  }
-  return all
-}
+export const bytesOf = (pieces: readonly Piece[]): Uint8Array => joinBytes(pieces.map(({ bytes }) => bytes))

@@ -1,4 +1,4 @@
-import { type Finding, monitor, type Monitor, type ProcessId, type World } from '../../../kit/index.ts'
+import { type Finding, monitor, type Monitor, type ProcessId, runningServers, type World } from '../../../kit/index.ts'
 import type { Message } from '../protocol/messages.ts'
 import { hasNumber } from '../protocol/number-set.ts'
 import type { Broadcast } from '../types.ts'
@@ -7,11 +7,9 @@ import { bankOf, chatOf, forgets, stateOf } from './states.ts'
 
 type Run = World<Broadcast>
 
-const running = (world: Run): ProcessId[] => world.ids('server').filter((id) => world.status(id) === 'up')
-
 /** Whether no running server will get anything new until a server returns or a cut heals. */
 function isStandstill(world: Run): boolean {
-  const ids = running(world)
+  const ids = runningServers(world)
   const isDue = (from: ProcessId, to: ProcessId, { type, seq }: Message): boolean =>
     type !== 'Ack' &&
     ids.includes(to) &&
@@ -89,7 +87,7 @@ export const allOrNone = standstillMonitor({
   source: 'Hadzilacos and Toueg 1994, agreement',
   missing(world) {
     if (world.ids('server').every((id) => world.status(id) !== 'down')) return null
-    const ids = running(world)
+    const ids = runningServers(world)
     for (const sender of world.ids('server'))
       for (const holder of ids) {
         const other = ids.find((id) => unshared(world, sender, holder, id) !== undefined)

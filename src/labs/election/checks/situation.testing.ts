@@ -1,10 +1,8 @@
-import { type ProcessId, seconds, type World } from '../../../kit/index.ts'
+import { runningServers, seconds, type World } from '../../../kit/index.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { isLock } from '../protocol/config.ts'
 import type { Election } from '../types.ts'
 import { electionOf, leaderOf, leadersIn, lockOf, serversThatAre } from '../view-model/states.ts'
-
-const running = (world: World<Election>): ProcessId[] => world.ids('server').filter((id) => world.status(id) === 'up')
 
 function ofLock(state: string, text: string, world: World<Election>): string | false {
   const [, inside] = /(n\d+) is inside/.exec(text) ?? []
@@ -18,8 +16,8 @@ function ofLeaders(state: string, text: string, world: World<Election>): string 
   const [, leader] = /^(n\d+) leads[.,]/.exec(text) ?? []
   if (leader !== undefined && leaders.join() !== leader) return `the leaders are ${leaders.join()}`
   if (state !== 'calm') return false
-  if (running(world).some((id) => electionOf(world, id) !== null)) return 'an election is open'
-  const isAgreed = running(world).every((id) => leaderOf(world, id) === leaders[0])
+  if (runningServers(world).some((id) => electionOf(world, id) !== null)) return 'an election is open'
+  const isAgreed = runningServers(world).every((id) => leaderOf(world, id) === leaders[0])
   return world.config.algorithm === 'bully' && !isAgreed && 'not all follow one leader'
 }
 
@@ -28,7 +26,7 @@ export const check: SituationCheck<Election> = {
   contradiction({ state, text, phases = [] }, world) {
     const [, id, status] = /([nm]\d+)(?:, which)? is (down|paused)/.exec(text) ?? []
     if (id !== undefined && world.status(id) !== status) return `${id} is not ${status}`
-    if (running(world).length === 0) return state === 'stuck' ? null : 'nobody runs'
+    if (runningServers(world).length === 0) return state === 'stuck' ? null : 'nobody runs'
     const words = [text, ...phases.map((phase) => phase.text)].join(' ')
     return (isLock(world.config.algorithm) ? ofLock : ofLeaders)(state, words, world) || null
   },

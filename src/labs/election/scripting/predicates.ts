@@ -1,4 +1,4 @@
-import { byPattern, type Predicate, type ProcessId, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, runningServers } from '../../../kit/index.ts'
 import { formulaOf } from '../checks/formulas.ts'
 import { standstill } from '../checks/lock-monitors.ts'
 import { COUNTED, isQuiet, totalOf } from '../checks/tally.ts'
@@ -7,8 +7,6 @@ import type { Election } from '../types.ts'
 import { electionOf, leaderOf, leadersIn, lockOf, serversThatAre, storeOf } from '../view-model/states.ts'
 
 type Predicates = readonly Predicate<Election>[]
-
-const running = (world: World<Election>): ProcessId[] => world.ids('server').filter((id) => world.status(id) === 'up')
 
 export const commonPredicates: Predicates = byPattern({
   'the round has NUMBER messages': {
@@ -54,7 +52,7 @@ export const electionPredicates: Predicates = byPattern({
   'everyone follows SERVER': {
     says: 'All running servers believe that this one leads.',
     holds: (world, [leader]) =>
-      running(world).length > 0 && running(world).every((id) => leaderOf(world, id) === leader),
+      runningServers(world).length > 0 && runningServers(world).every((id) => leaderOf(world, id) === leader),
   },
   'SERVER follows SERVER': {
     says: 'The first believes that the second leads.',

@@ -2,6 +2,7 @@ import {
   type Event,
   type OperationId,
   type ProcessId,
+  runningServers,
   seconds,
   type Simulation,
   type World,
@@ -45,7 +46,7 @@ export function repair(simulation: Simulation<Ring>, config: RingConfig, retired
 
 /** Removes the members that will never return, as their operator has to. A crash may have lost an earlier removal. */
 function removeRetired(simulation: Simulation<Ring>, retired: ReadonlySet<ProcessId>): void {
-  const by = running(simulation).filter((id) => ownStatus(simulation, id) !== 'left')
+  const by = runningServers(simulation).filter((id) => ownStatus(simulation, id) !== 'left')
   for (const server of retired) {
     const knows = (id: ProcessId) => diskOf(simulation, id)?.view[server]?.status
     const process = by.find((id) => knows(id) !== undefined && knows(id) !== 'left')
@@ -58,11 +59,11 @@ function removeRetired(simulation: Simulation<Ring>, retired: ReadonlySet<Proces
 export function notRecovered(simulation: Simulation<Ring>): string | null {
   const { config } = simulation
   const view = commonView(simulation)
-  const members = running(simulation).filter((id) => view[id]?.status === 'normal')
+  const members = runningServers(simulation).filter((id) => view[id]?.status === 'normal')
   // With no member left, newcomers have nobody to fetch from, and leavers nobody to hand over to.
   if (config.layout !== 'ring' || members.length === 0) return null
   if (isChanging(view)) return 'a join, leave or move has not finished after healing'
-  const dissenter = running(simulation).find(
+  const dissenter = runningServers(simulation).find(
     (id) => viewDigest(diskOf(simulation, id)?.view ?? {}) !== viewDigest(view),
   )
   if (dissenter !== undefined) return `${dissenter} still knows another ring`
@@ -131,9 +132,6 @@ export class Receipts {
 }
 
 const hasNoValue = ({ siblings }: Versions) => siblings.every(({ value }) => value === null)
-
-const running = (simulation: Simulation<Ring>) =>
-  simulation.ids('server').filter((id) => simulation.status(id) === 'up')
 
 function answerTo(simulation: Simulation<Ring>, operation: Operation) {
   const askedAt = simulation.now

@@ -1,7 +1,8 @@
+import { along } from '../../../../ui/stage/scene/routes.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 import type { Replicas } from '../../../../ui/lab-view.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { between, clamp, distance, type Point } from '../../../../ui/stage/geometry.ts'
+import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Gap, Layout, Room, Route, Spot } from '../../../../ui/stage/scene/layout.ts'
 
 /** The measures of one store's picture. */
@@ -132,21 +133,6 @@ function routesOf(sizes: Sizes, row: Seating['row'], apart: readonly ProcessId[]
     return (share) => way(Math.min(1, 2 * share))
   }
   return { route, toWall }
-}
-
-/** A route through points, at an even pace. */
-function along(points: readonly Point[]): Route {
-  const legs = points.slice(1).map((to, i) => ({ from: points[i] as Point, to }))
-  const total = legs.reduce((sum, { from, to }) => sum + distance(from, to), 0)
-  return (share) => {
-    let rest = share * total
-    for (const { from, to } of legs) {
-      const length = distance(from, to)
-      if (rest < length) return between(from, to, rest / length)
-      rest -= length
-    }
-    return points.at(-1) as Point
-  }
 }
 
 /** The servers in the order in which they fill a quorum: the asked one, then its leader, whom every majority needs. */

@@ -1,4 +1,5 @@
 // A sketch for a proof: things on a grid, with links between them and outlines around them. It shows no run.
+import { inset } from '../../../../ui/stage/scene/layout.ts'
 import type { Box, Point } from '../../../../base/space-time/plane.ts'
 import { type Label, LabelPlaces, type Segment, wrappings } from '../../../../ui/cause/label-places.ts'
 import { FONT } from '../../../../ui/cause/sheet.ts'
@@ -186,12 +187,7 @@ const besideLine =
     )
   }
 
-const grown = ({ x, y, width, height }: Box, dx: number, dy: number): Box => ({
-  x: x - dx,
-  y: y - dy,
-  width: width + 2 * dx,
-  height: height + 2 * dy,
-})
+const grown = (box: Box, dx: number, dy: number): Box => inset(box, -dx, -dy)
 
 function unionOf(boxes: readonly Box[]): Box {
   const x = Math.min(...boxes.map((box) => box.x))

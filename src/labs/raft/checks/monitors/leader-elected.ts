@@ -8,10 +8,11 @@ import {
   medianSync,
   type Micros,
   monitor,
+  runningServers,
   sample,
   SECOND,
-  type World,
   whoAll,
+  type World,
 } from '../../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../../protocol/log/entry.ts'
 import { isUpToDate } from '../../protocol/log/log-matching.ts'
@@ -49,7 +50,7 @@ export const leaderElected = monitor<Raft, Memory>({
     const isFit = (id: string) => syncsInTime(world, id) && !memory.draining?.includes(id)
     // A forced cluster's time begins when it is on disk.
     const isInNewest = (id: string) => clusterAt(world, id) === newest && clusterIdOf(world.durable(id)) === newest
-    const up = upServers(world).filter((id) => isFit(id) && isInNewest(id))
+    const up = runningServers(world).filter((id) => isFit(id) && isInNewest(id))
     if (!canElect(world, up) || !inTouch(world, up)) return null
     const isSlow =
       Math.max(2 * sample(world.network.latency, 0.5), longestRoundTrip(world)) > world.config.electionTimeoutMax
@@ -84,8 +85,6 @@ function leads(event: Event<Raft>, world: World<Raft>): boolean {
 /** A vote waits for two syncs: the candidate's and the voter's. */
 const syncsInTime = (world: World<Raft>, id: string): boolean =>
   2 * medianSync(world, id) < world.config.electionTimeoutMax
-
-const upServers = (world: World<Raft>) => world.ids('server').filter((id) => world.status(id) === 'up')
 
 /**
  * Whether some voter could win: the running servers whose logs are not ahead of its own form a quorum. If
