@@ -54,7 +54,6 @@ export class CommonSettings {
     label: 'Topic',
     says: 'Servers broadcast chat messages (order), or pay each other and take snapshots.',
     source: 'this lab',
-    live: false,
     random: { start: ['order', 'order', 'snapshots'] },
   })
   resend = setting(duration(ms(20), seconds(60))).with({
@@ -73,7 +72,6 @@ export class ChatSettings {
     label: 'Delivery order',
     says: 'A message is delivered when it arrives (none), after its sender’s earlier ones (fifo), after all its causes (causal), or by the number that n1 gives it (total).',
     source: 'Kleppmann, Distributed Systems, “Delivery order”',
-    live: false,
     control: {
       type: 'segments',
       short: 'Order',
@@ -111,7 +109,6 @@ export class BankSettings {
     label: 'Links',
     says: 'Every server has a link to every other (mesh), or only to the next one (ring).',
     source: 'Chandy and Lamport 1985 need only a path between any two servers',
-    live: false,
     control: { type: 'segments', short: 'Links', before: ['servers'] },
     random: { start: ['mesh', 'ring'] },
   })

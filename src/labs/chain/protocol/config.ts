@@ -80,14 +80,12 @@ export class Settings {
     label: 'Block interval',
     says: 'The mean time between blocks that the difficulty aims at.',
     source: 'nPowTargetSpacing is 600 s; scaled',
-    live: false,
   })
   window = setting(count(4, 2016)).with({
     default: 20,
     label: 'Difficulty window',
     says: 'The difficulty is adjusted after this many blocks.',
     source: 'Bitcoin has 2,016; scaled',
-    live: false,
     random: { start: [6, 10, 20] },
   })
   blockSize = setting(count(1, 100)).with({
@@ -95,7 +93,6 @@ export class Settings {
     label: 'Payments per block',
     says: 'The most that a valid block holds.',
     source: 'this lab',
-    live: false,
   })
   tieBreak = setting(choice(['first', 'random'])).with({
     default: 'first',
@@ -117,7 +114,6 @@ export class Settings {
     label: 'Time warp rule',
     says: 'A window’s first block may be dated at most one interval before its parent.',
     source: 'BIP 94; off on Bitcoin’s main network',
-    live: false,
     random: { chance: 0.5 },
   })
   topic = setting(choice(['work', 'forks', 'attacks'])).with({
@@ -125,7 +121,6 @@ export class Settings {
     label: 'Topic',
     says: 'In work, nodes hash real headers. In forks and attacks, mining times are drawn.',
     source: 'this lab',
-    live: false,
     random: { start: ['forks', 'attacks'] },
   })
 }

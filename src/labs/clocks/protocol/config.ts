@@ -83,7 +83,6 @@ export class Settings {
     label: 'Clock synchronisation',
     says: 'none: never. single: trust every reply at once. ntp: filter the samples and follow the majority. trueTime: the same, every 30 s.',
     source: 'RFC 5905; Corbett et al. 2012 §3',
-    live: false,
     random: { start: ['none', 'single', 'ntp', 'ntp', 'trueTime'] },
   })
   timeServers = setting(count(0, 5)).with({
@@ -91,7 +90,6 @@ export class Settings {
     label: 'Time servers',
     says: 'Three are needed to outvote one wrong server.',
     source: 'RFC 5905 §11.2.1',
-    live: false,
     random: { start: [1, 3, 4, 5] },
   })
   chained = setting(toggle).with({
@@ -99,7 +97,6 @@ export class Settings {
     label: 'Time servers form a chain',
     says: 'Only the first has a GPS receiver. Each of the others asks the one before it, and friends ask the last.',
     source: 'RFC 5905 §3: strata',
-    live: false,
     applies: ({ sync, timeServers }) => sync !== 'none' && timeServers > 1,
   })
   burst = setting(toggle).with({
@@ -107,7 +104,6 @@ export class Settings {
     label: 'Ask often at first',
     says: 'The first 8 requests are 2 s apart. Turn it off if a round trip takes longer, because only the latest request counts.',
     source: 'ntpd: iburst',
-    live: false,
     applies: (config) => whyNoTimeService(config) === null,
   })
   poll = setting(duration(seconds(2), seconds(1024))).with({
@@ -123,7 +119,6 @@ export class Settings {
     label: 'Clocks are off by at most',
     says: 'The assumed error of an unsynchronised clock. A note whose hybrid stamp is further ahead is refused.',
     source: 'CockroachDB: --max-offset, 500 ms',
-    live: false,
     random: { start: [ms(250), ms(500)] },
   })
   commitWait = setting(toggle).with({
@@ -138,7 +133,6 @@ export class Settings {
     label: 'Date and time (UTC)',
     says: 'When the run begins. In 2036 NTP’s seconds wrap around at 06:28:16.',
     source: 'RFC 5905 §6',
-    live: false,
     applies: (config) => whyNoTimeService(config) === null,
   })
   plan = setting(choice(['dinner', 'none'])).with({
@@ -146,7 +140,6 @@ export class Settings {
     label: 'Friends begin with',
     says: 'dinner: they plan one among themselves, and their messages cross. none: they wait to be asked.',
     source: 'Basho, Why Vector Clocks Are Easy',
-    live: false,
   })
   passStamp = setting(toggle).with({
     default: false,

@@ -50,7 +50,6 @@ export class Settings {
     label: 'Data type',
     says: 'What the devices share. A counter and a set send their whole state; a map and a text send operations.',
     source: 'Shapiro et al. 2011; Automerge',
-    live: false,
     random: { start: DATA_TYPES },
   })
   syncEvery = setting(duration(ms(10), seconds(60))).with({
@@ -66,7 +65,6 @@ export class Settings {
     label: 'Tickets',
     says: 'Above 0, the counter starts with this many tickets, and a device sells one only if it shows one. At 0 it counts likes.',
     source: 'this lab',
-    live: false,
     applies: ({ data }) => data === 'counter',
     random: { start: [0, 0, 3] },
   })
@@ -75,7 +73,6 @@ export class Settings {
     label: 'A remove is final',
     says: 'A tombstone names an item, not one add of it. In this two-phase set, a removed item can never be added again.',
     source: 'Shapiro et al. 2011: 2P-set',
-    live: false,
     applies: ({ data }) => data === 'set',
   })
   text = setting(text(200)).with({
@@ -83,7 +80,6 @@ export class Settings {
     label: 'Starting text',
     says: 'The text that every device starts with.',
     source: 'this lab',
-    live: false,
     applies: ({ data }) => data === 'text',
     refusal: (config) => unprintable(config.text),
     random: { start: ['', 'Hello!', 'é 👩‍👩‍👧'] },

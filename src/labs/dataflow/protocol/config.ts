@@ -77,7 +77,6 @@ export class Settings {
     label: 'Counts are kept',
     says: 'In the task’s memory; in the store, at least once (plain); or there with transaction ids, exactly once (txid).',
     source: 'Storm, Trident State',
-    live: false,
     applies: ({ system }) => system === 'stream',
     control: {
       type: 'segments',
@@ -110,7 +109,6 @@ export class Settings {
     label: 'Reducers',
     says: 'The number of reduce tasks.',
     source: 'this lab',
-    live: false,
     applies: hasJobs,
   })
   map = setting(choice(['count', 'length', 'line'])).with({
@@ -118,7 +116,6 @@ export class Settings {
     label: 'Map function',
     says: 'For each word, map emits the word and 1 (count), its length and 1 (length), or the word and its line number (line).',
     source: 'Dean & Ghemawat 2004, §2',
-    live: false,
     applies: ({ system }) => system === 'mapreduce',
   })
   reduce = setting(choice(['sum', 'max'])).with({
@@ -126,7 +123,6 @@ export class Settings {
     label: 'Reduce function',
     says: 'For each key, reduce returns the sum or the maximum of its values.',
     source: 'Dean & Ghemawat 2004, §2',
-    live: false,
     applies: ({ system }) => system === 'mapreduce',
   })
   backupAfter = setting(duration(0, seconds(600))).with({
@@ -142,7 +138,6 @@ export class Settings {
     label: 'Large block',
     says: 'The map of this block takes ten times as long on any worker. With 0, all blocks are alike.',
     source: 'this lab',
-    live: false,
     applies: ({ system }) => system === 'mapreduce',
   })
   slots = setting(count(1, 4)).with({
@@ -183,7 +178,6 @@ export class Settings {
     label: 'Layout of the replicas',
     says: 'With 0, the blocks are placed in rotation. Any other number is the seed of a random placement on two racks.',
     source: 'HDFS Architecture',
-    live: false,
     applies: hasJobs,
   })
   randomTimes = setting(toggle).with({
@@ -231,7 +225,6 @@ export class Settings {
     label: 'First job',
     says: 'The program of the job that starts by itself. The verb run describes each.',
     source: 'this lab',
-    live: false,
     applies: ({ system }) => system === 'rdd',
     random: { start: ['collect', 'top', 'deal'] },
   })
@@ -240,7 +233,6 @@ export class Settings {
     label: 'Lines already counted',
     says: 'The run begins with the counts of this many lines in the store, and the spout continues there.',
     source: 'this lab',
-    live: false,
     applies: ({ system, state }) => system === 'stream' && state !== 'memory',
   })
   deadAfter = setting(duration(seconds(1), seconds(1000))).with({
@@ -256,7 +248,6 @@ export class Settings {
     label: 'First job starts after',
     says: 'The time from the master’s start to the first job.',
     source: 'this lab',
-    live: false,
     applies: isBatch,
   })
   lineEvery = setting(duration(ms(10), seconds(10))).with({
@@ -303,7 +294,6 @@ export class Settings {
     label: 'System',
     says: 'MapReduce, Spark (rdd), Storm (stream) or the Lambda architecture.',
     source: 'this lab',
-    live: false,
     random: { start: ['mapreduce', 'rdd', 'stream', 'lambda'] },
   })
   text = setting(text(MAX_TEXT_BYTES)).with({
@@ -312,7 +302,6 @@ export class Settings {
     says: 'The text to count, up to 250 kB. If empty, Poe’s “The Raven”.',
     source: 'this lab',
     refusal: (config) => (config.text === '' ? null : textProblem(config.text)),
-    live: false,
   })
 }
 

@@ -171,7 +171,6 @@ export class Settings {
     label: 'Kind of check',
     says: 'An HTTP check gives up after 10 s and a script after 30 s. With ttl, the instance reports by itself.',
     source: 'Consul’s health checks',
-    live: false,
     applies: ({ registration }) => registration === 'agent',
     random: { start: CHECKS },
   })
@@ -207,7 +206,6 @@ export class Settings {
     label: 'Ask for the tag',
     says: 'Lookups return only instances with this tag. An instance’s first start is v1, and its replacements are v2.',
     source: 'Consul’s service tags',
-    live: false,
     applies: ({ lookup }) => lookup !== 'hardcoded',
   })
   locality = setting(choice(LOCALITIES)).with({
@@ -223,7 +221,6 @@ export class Settings {
     label: 'Registration',
     says: 'By a Consul agent with health checks, under an etcd lease, or with Eureka’s heartbeats and self-preservation.',
     source: 'Consul',
-    live: false,
     random: { start: ['agent', 'agent', 'lease'] },
   })
   leaseTtl = setting(duration(seconds(1), seconds(300))).with({
@@ -231,7 +228,6 @@ export class Settings {
     label: 'Lease TTL',
     says: 'An instance renews its lease at a third of this. Less than 2 s is granted as 2 s.',
     source: 'etcd’s minimum; the value is this lab’s',
-    live: false,
     applies: ({ registration }) => registration === 'lease',
   })
   selfPreservation = setting(toggle).with({
@@ -255,7 +251,6 @@ export class Settings {
     label: 'Lookup',
     says: 'How callers find foo.',
     source: OWN,
-    live: false,
     random: { start: LOOKUPS },
   })
   instances = setting(count(1, 6)).with({
@@ -263,21 +258,18 @@ export class Settings {
     label: 'Instances',
     says: 'The instances of foo, each on a machine of its own.',
     source: OWN,
-    live: false,
   })
   callers = setting(count(1, 3)).with({
     default: 2,
     label: 'Callers',
     says: 'The processes that call foo.',
     source: OWN,
-    live: false,
   })
   balancers = setting(count(1, 2)).with({
     default: 1,
     label: 'Load balancers',
     says: 'Callers know all of them from the start.',
     source: OWN,
-    live: false,
     applies: ({ lookup }) => lookup === 'balancer',
     control: { type: 'select', short: 'Balancers', shown: isStreet, effect: replays },
   })
@@ -286,14 +278,12 @@ export class Settings {
     label: 'Cold start',
     says: 'Begins with an empty catalogue and empty address lists.',
     source: OWN,
-    live: false,
   })
   demo = setting(choice(DEMOS)).with({
     default: 'none',
     label: 'Demonstration',
     says: 'Shows etcd’s discovery token, DHCP, or two publishers of a DNS zone instead of the callers.',
     source: OWN,
-    live: false,
   })
 }
 

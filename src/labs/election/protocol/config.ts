@@ -44,7 +44,6 @@ export class CommonSettings {
     label: 'Algorithm',
     says: 'An election (ring, bully) or a lock (central, token, ricartAgrawala).',
     source: 'Coulouris and others, chapter 15',
-    live: false,
     random: { start: ALGORITHMS },
   })
 }
@@ -90,7 +89,6 @@ export class RingSettings {
     label: 'Ids of your own',
     says: 'The ids of n1, n2 and so on, from 0 to 999, such as `17 24 1 28 15`. The list also sets the number of servers. Without it, a server’s number is its id.',
     source: 'Chang & Roberts 1979',
-    live: false,
     refusal: ({ ringIds }) => idsProblem(ringIds),
   })
   skipDead = setting(toggle).with({
@@ -122,7 +120,6 @@ export class BullySettings {
     label: 'Heartbeat',
     says: 'The leader repeats its announcement this often, and five missed ones start an election. With 0, only a restart or you start one.',
     source: 'this lab',
-    live: false,
     refusal: ({ heartbeat }) => (heartbeat > 0 && heartbeat < ms(5) ? 'heartbeat: expected 0 or at least 5 ms' : null),
   })
   resultTimeout = setting(duration(ms(10), seconds(10))).with({
@@ -150,7 +147,6 @@ export class CentralSettings extends LockSettings {
     label: 'Enter without the lock',
     says: 'Servers do not ask the manager, so their updates of the shared file can overwrite each other.',
     source: 'this lab',
-    live: false,
   })
 }
 

@@ -60,7 +60,6 @@ export class CommonSettings {
     label: 'Problem',
     says: 'Two armies and lost messengers, monitors that see different things, generals that lie, or replicas (PBFT).',
     source: 'this lab',
-    live: false,
   })
 }
 
@@ -70,28 +69,24 @@ export class ArmySettings {
     label: 'Messages in all',
     says: 'The order is the first; each further one acknowledges the one before.',
     source: 'Gray 1978, §5.8.3.3',
-    live: false,
   })
   copies = setting(count(1, 16)).with({
     default: 1,
     label: 'Messengers per message',
     says: 'One that gets through is enough.',
     source: 'this lab',
-    live: false,
   })
   spare = setting(count(0, 8)).with({
     default: 0,
     label: 'Messages that may be missing',
     says: 'A general attacks if no more than this many of the messages that it expects are missing.',
     source: 'this lab',
-    live: false,
   })
   capture = setting(choice(['worst', 'random', 'network'])).with({
     default: 'worst',
     label: 'How messengers are lost',
     says: '`worst`: an enemy who knows the plan takes those that hurt most. `random`: it takes some. `network`: they are lost like any message.',
     source: 'this lab',
-    live: false,
   })
   taken = setting(count(0, 100)).with({
     default: 20,
@@ -107,14 +102,12 @@ export class ArmySettings {
     label: 'Retries of a payment',
     says: '`steady`: after each timeout. `backoff`: each wait is twice the last, up to 64 timeouts. `never`: one try only.',
     source: 'this lab; doubling as in RFC 6298, §5.5',
-    live: false,
   })
   callTimeout = setting(duration(ms(10), ms(10_000))).with({
     default: ms(100),
     label: 'Timeout of a payment',
     says: 'How long the shop waits for the bank before its first retry.',
     source: 'this lab',
-    live: false,
     applies: ({ retry }) => retry !== 'never',
   })
 }
@@ -140,7 +133,6 @@ export class MonitoringSettings {
     label: 'A third monitor',
     says: 'With two that differ, nobody knows which one is right.',
     source: 'this lab',
-    live: false,
     control: {
       type: 'switch',
       id: 'third-monitor',
@@ -168,21 +160,18 @@ export class GeneralSettings {
     label: 'Traitors to withstand (m)',
     says: 'The algorithm takes m + 1 rounds. Spoken words need 3m + 1 generals, signed ones m + 2.',
     source: LAMPORT,
-    live: false,
   })
   order = setting(choice(['attack', 'retreat'])).with({
     default: 'attack',
     label: 'The commander’s order',
     says: 'What a loyal commander tells everybody.',
     source: 'this lab',
-    live: false,
   })
   liars = setting(text(300)).with({
     default: '',
     label: 'Traitors from the beginning',
     says: 'Who lies, how, and to whom: `C split, L3 byHand L1=attack`.',
     source: 'this lab',
-    live: false,
     refusal: ({ liars }) =>
       readLiars(liars) === null ? `Expected generals and how they lie, as in “C split, L3 byHand L1=attack”.` : null,
   })
@@ -195,7 +184,6 @@ export class ReplicaSettings {
     label: 'Checkpoint every',
     says: 'Requests between two checkpoints. The log holds twice as many.',
     source: `Hyperledger Fabric 0.6: 10; ${CASTRO}: 100`,
-    live: false,
     random: { start: [2, 5, 10] },
   })
   patience = setting(duration(ms(10), ms(60_000))).with({
@@ -227,7 +215,6 @@ export class ReplicaSettings {
     label: 'Tentative replies',
     says: 'Replicas answer once a request has prepared: one delay less. A client then waits for a quorum of equal replies from one view.',
     source: `${CASTRO}, §5.1`,
-    live: false,
     random: { chance: 0.3 },
   })
   readOnly = setting(toggle).with({
@@ -235,7 +222,6 @@ export class ReplicaSettings {
     label: 'Read-only requests',
     says: 'Reads are answered at once and get no number. A client waits for a quorum of equal replies, and else asks as usual.',
     source: `${CASTRO}, §5.1; Berger, Reiser & Bessani 2021`,
-    live: false,
     random: { chance: 0.3 },
   })
 }

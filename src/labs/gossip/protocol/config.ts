@@ -281,7 +281,6 @@ export class Settings {
     label: 'A run begins',
     says: 'formed: all know each other. join: each knows itself and its seeds alone.',
     source: 'this lab',
-    live: false,
     applies: isSwim,
     random: { start: ['formed', 'formed', 'join'] },
   })
@@ -379,7 +378,6 @@ export class Settings {
     label: 'Failure detector',
     says: `swim: pings and suspicions. Or plain heartbeats: to all others (at most ${MAX_WATCHERS}), to the next in a ring, or to g1 as the centre. gossip: tables of heartbeat counters.`,
     source: 'SWIM §2; van Renesse et al. 1998',
-    live: false,
     control: {
       type: 'select',
       before: ['loss'],

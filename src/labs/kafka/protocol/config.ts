@@ -75,7 +75,6 @@ export class Settings {
     label: 'Partitions',
     says: 'Partitions of the topic “lines”. The key of a record picks its partition.',
     source: 'Kafka: num.partitions, 1',
-    live: false,
     random: { start: [1, 1, 3] },
   })
   replicas = setting(count(1, 6)).with({
@@ -83,7 +82,6 @@ export class Settings {
     label: 'Replication factor',
     says: 'Copies of each partition, at most one on each broker.',
     source: 'Kafka: default.replication.factor, 1',
-    live: false,
   })
   unclean = setting(toggle).with({
     default: false,
@@ -241,7 +239,6 @@ export class Settings {
     label: 'Idempotent producer',
     says: 'Records with acks=all get sequence numbers, so that a retry is appended only once.',
     source: 'Kafka: enable.idempotence, true since 3.0',
-    live: false,
     ofClients: true,
   })
   producers = setting(count(1, 6)).with({
@@ -249,7 +246,6 @@ export class Settings {
     label: 'Producers',
     says: 'w1, w2 and so on, each in the rack of a broker.',
     source: 'this lab',
-    live: false,
     ofClients: true,
   })
   poem = setting(toggle).with({
@@ -257,7 +253,6 @@ export class Settings {
     label: 'A poem',
     says: 'The first producer writes the lines of a poem by itself.',
     source: 'this lab',
-    live: false,
     ofClients: true,
   })
   poemEvery = setting(TIME).with({
@@ -274,7 +269,6 @@ export class Settings {
     label: 'Consumers',
     says: 'c1, c2 and so on, each in the rack of a broker.',
     source: 'this lab',
-    live: false,
     ofClients: true,
   })
   pollRecords = setting(count(1, 10_000)).with({
@@ -308,7 +302,6 @@ export class Settings {
     label: 'Consumer group',
     says: 'Each reads alone (none), or they share the partitions: by Kafka’s classic protocol, in which all stop and join again, or by the new one (consumer), which pauses only the partitions that move.',
     source: 'Kafka: group.protocol, “classic” in 4.1; KIP-848',
-    live: false,
     ofClients: true,
     random: { start: ['none', 'none', 'classic', 'consumer'] },
   })
@@ -317,7 +310,6 @@ export class Settings {
     label: 'In the group at first',
     says: 'This many consumers join at the start. The others can join later.',
     source: 'this lab',
-    live: false,
     applies: hasGroup,
     ofClients: true,
   })
@@ -386,7 +378,6 @@ export class Settings {
     label: 'Transactions',
     says: 'Producers can begin, commit and abort. The leader of the partition “txns” coordinates them.',
     source: 'Kafka: transactional.id, not set',
-    live: false,
     ofClients: true,
   })
   isolation = setting(choice(['read_uncommitted', 'read_committed'])).with({
@@ -394,7 +385,6 @@ export class Settings {
     label: 'Isolation level',
     says: 'With read_committed, consumers stop at the first open transaction and skip aborted ones. With read_uncommitted they get every record.',
     source: 'Kafka: isolation.level, read_uncommitted',
-    live: false,
     applies: hasTransactions,
     ofClients: true,
   })
@@ -412,7 +402,6 @@ export class Settings {
     label: 'One transactional.id',
     says: 'All producers use the same id, like instances of one job. The one that starts last fences the others.',
     source: 'KIP-98: zombie fencing',
-    live: false,
     applies: hasTransactions,
     ofClients: true,
   })

@@ -22,7 +22,6 @@ export class Settings {
     label: 'Workload',
     says: 'What clients ask, and how the answers are judged.',
     source: 'Maelstrom, doc/workloads.md',
-    live: false,
   })
 }
 

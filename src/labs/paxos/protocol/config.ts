@@ -43,7 +43,6 @@ export class Settings {
     label: 'Agree on',
     says: 'One value for ever (single-decree Paxos), a log of commands with a leader (Multi-Paxos), or a register for each key, as Cassandra’s lightweight transactions.',
     source: 'Lamport 2001, “Paxos Made Simple” §2 and §3; Cassandra, Paxos.md',
-    live: false,
     random: { start: MODES },
   })
   acceptQuorum = setting(count(0, 9)).with({
@@ -51,7 +50,6 @@ export class Settings {
     label: 'Votes to choose',
     says: 'How many votes in one ballot choose a value; 0 for a majority, and at most all servers. A ballot then needs enough promises to include one of any such group of voters.',
     source: 'Howard, Malkhi & Spiegelman 2016, “Flexible Paxos”',
-    live: false,
     random: { start: [0, 0, 0, 2] },
   })
   retry = setting(choice(['backoff', 'at once', 'leader only'])).with({
@@ -80,7 +78,6 @@ export class Settings {
     label: 'Who announces the chosen value',
     says: 'The proposer tells the others once it knows; or every acceptor sends its vote to all, which takes one delay less and many more messages.',
     source: 'Lamport 2001 §2.3, “Learning a Chosen Value”',
-    live: false,
     applies: ({ mode }) => mode !== 'keys',
     random: { start: ['proposer', 'acceptors'] },
   })
@@ -89,7 +86,6 @@ export class Settings {
     label: 'Own values',
     says: 'One value: this many servers propose a value of their own when the run begins.',
     source: 'this lab',
-    live: false,
     applies: isValue,
     random: { start: [0, 2, 3] },
   })

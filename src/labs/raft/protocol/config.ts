@@ -207,7 +207,6 @@ export class Settings {
     label: 'A new leader logs a no-op',
     says: 'Off, as in Figure 2 of the paper: entries of earlier terms stay uncommitted until the leader logs a client’s command. Until that is committed, reads by ReadIndex or lease wait, and the leader changes no members.',
     source: 'Raft paper §8; Figure 2 has no no-op',
-    live: false,
     random: { chance: 0.85 },
   })
   initialVoters = setting(count(0, 9)).with({
@@ -215,14 +214,12 @@ export class Settings {
     label: 'Servers in the first configuration',
     says: 'This many of the first servers begin as voters; the others wait to join. 0 for all of them.',
     source: 'Raft thesis §4.1',
-    live: false,
   })
   configTakesEffect = setting(choice(['append', 'apply'])).with({
     default: 'append',
     label: 'A configuration takes effect',
     says: 'When it is appended to a server’s log, or when it is applied.',
     source: 'Raft thesis §4.1 (append); etcd raft (apply)',
-    live: false,
     random: { start: ['append', 'apply'] },
   })
   catchUpFirst = setting(toggle).with({
@@ -245,7 +242,6 @@ export class Settings {
     label: 'Learners and wiped members as in etcd',
     says: 'A learner serves only dirty reads, and cannot be forced into a new cluster. A member with a wiped disk exits.',
     source: 'etcd, isRPCSupportedForLearner and isMemberBootstrapped',
-    live: false,
   })
   leaderSendsBeforeSync = setting(toggle).with({
     default: true,

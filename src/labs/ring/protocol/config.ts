@@ -116,7 +116,6 @@ export class CommonSettings {
     label: 'Protocol',
     says: 'dynamo: a store whose servers know the whole ring. chord: lookups among nodes that each know only a few others.',
     source: 'DeCandia et al. 2007; Stoica et al. 2003',
-    live: false,
   })
 }
 
@@ -148,7 +147,6 @@ export class StoreSettings {
     label: 'Layout',
     says: 'One server; a leader with asynchronous read replicas; ranges of keys, one server each; or the ring.',
     source: 'Kleppmann 2017, chapters 5 and 6',
-    live: false,
   })
   splitAt = setting(text(71)).with({
     default: '',
@@ -169,14 +167,12 @@ export class StoreSettings {
     label: 'The workload stores',
     says: 'numbers: k1, k2 and so on. customers: up to 24 names with favourite drinks.',
     source: 'this lab',
-    live: false,
   })
   versions = setting(choice(['siblings', 'lastWrite'])).with({
     default: 'siblings',
     label: 'Concurrent writes',
     says: 'Kept side by side by dotted version vectors, or the last one wins by the clock of the server that was asked. Cassandra’s drivers use the client’s clock by default.',
     source: 'Dynamo §4.4; Preguiça et al. 2012; Cassandra',
-    live: false,
     random: { start: ['siblings', 'siblings', 'lastWrite'] },
   })
   sloppyQuorum = setting(toggle).with({
@@ -220,7 +216,6 @@ export class StoreSettings {
     label: 'Virtual nodes (tokens)',
     says: 'Virtual nodes: more of them spread the keys more evenly.',
     source: 'Dynamo §4.2; Cassandra 4: 16, before it 256',
-    live: false,
     applies: isRing,
     random: { start: [1, 4, 16] },
   })
@@ -229,7 +224,6 @@ export class StoreSettings {
     label: 'Hash function',
     says: 'What turns keys and tokens into places on the circle.',
     source: 'each is named after its library',
-    live: false,
     applies: hasReplicas,
   })
   placementSeed = setting(count(0, 4_294_967_295)).with({
@@ -237,7 +231,6 @@ export class StoreSettings {
     label: 'Placement seed',
     says: 'It is hashed with each server’s name, so another number puts the servers at other positions. 0: the name alone.',
     source: 'this lab',
-    live: false,
     applies: isRing,
   })
   racks = setting(count(0, 8)).with({
@@ -245,7 +238,6 @@ export class StoreSettings {
     label: 'Racks',
     says: 'Servers are dealt to this many racks, and copies go to different ones; 0 for none.',
     source: 'Cassandra, NetworkTopologyStrategy',
-    live: false,
     applies: isRing,
     random: { start: [0, 0, 2, 3] },
   })
@@ -295,7 +287,6 @@ export class StoreSettings {
     label: 'A server is down after',
     says: 'With a level: only this long a silence marks a server as down, so a short pause is waited out. 0: one late answer does. Above 0, a wiped member also refuses to start, as in Cassandra.',
     source: 'Cassandra: phi_convict_threshold 8, about 18 s',
-    live: false,
     applies: hasLevel,
   })
   readsAskAll = setting(toggle).with({
@@ -303,7 +294,6 @@ export class StoreSettings {
     label: 'A read asks all owners',
     says: 'Otherwise a read at a level asks only as many as it needs, and the others if one is late.',
     source: 'Dynamo §4.5; Cassandra: off',
-    live: false,
     applies: hasLevel,
   })
   readTimeout = setting(duration(0, seconds(60))).with({
@@ -311,7 +301,6 @@ export class StoreSettings {
     label: 'A read is given up after',
     says: 'With a level: the coordinator’s timeout for a read. 0: the same as for a write.',
     source: 'Cassandra: read_request_timeout, 5 s',
-    live: false,
     applies: hasLevel,
   })
   requestTimeout = setting(duration(ms(1), seconds(60))).with({
@@ -356,7 +345,6 @@ export class StoreSettings {
     label: 'Stream keys to new owners',
     says: 'Raising N sends the new copies at once, and anti-entropy leaves the keys of a join, leave or move to its stream.',
     source: 'this lab',
-    live: false,
     applies: isRing,
   })
   dropMoved = setting(toggle).with({
@@ -419,7 +407,6 @@ export class ChordSettings {
     label: 'Length of the successor list',
     says: 'If its successor fails, a node takes the next one on this list.',
     source: 'Chord §IV-E',
-    live: false,
   })
   peerTimeout = setting(duration(ms(1), seconds(60))).with({
     default: ms(200),

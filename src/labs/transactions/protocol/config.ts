@@ -37,7 +37,6 @@ export class CommonSettings {
     label: 'Part of the lab',
     says: '`database`: sessions that use one database. `shop`: a coffee shop, whose till, stock, bar and shelf have a store each.',
     source: 'this lab',
-    live: false,
   })
 }
 
@@ -47,7 +46,6 @@ export class DatabaseSettings {
     label: 'Isolation level',
     says: 'The default for transactions that name no level. Each level prevents more anomalies than the one before.',
     source: 'ISO/IEC 9075; PostgreSQL and SQL Server: read committed',
-    live: false,
     random: { start: [...LEVELS, 'serializable'] },
   })
   method = setting(choice(METHODS)).with({
@@ -55,7 +53,6 @@ export class DatabaseSettings {
     label: 'Isolation by',
     says: '`versions`, as in PostgreSQL: readers see a snapshot and never wait. `locks`, as in SQL Server: readers and writers wait for each other.',
     source: 'PostgreSQL; SQL Server',
-    live: false,
     random: { start: METHODS },
   })
   sessions = setting(count(1, 4)).with({
@@ -63,7 +60,6 @@ export class DatabaseSettings {
     label: 'Sessions',
     says: 'Each can have one transaction at a time.',
     source: 'this lab',
-    live: false,
     random: { start: [3, 4] },
   })
   trigger = setting(toggle).with({
@@ -71,21 +67,18 @@ export class DatabaseSettings {
     label: 'A trigger checks the sum',
     says: 'It refuses a change after which all rows that the transaction sees would add up to less than 0.',
     source: 'this lab: an application’s rule',
-    live: false,
   })
   keepDeadlocks = setting(toggle).with({
     default: false,
     label: 'Choose deadlock victims yourself',
     says: 'A deadlock stays until you abort one of its transactions.',
     source: 'MySQL: innodb_deadlock_detect = OFF',
-    live: false,
   })
   rows = setting(text(MAX_ROWS_TEXT)).with({
     default: 'x = 100',
     label: 'The table',
     says: 'Its rows at the beginning: `x = 100, y = 100`.',
     source: 'this lab',
-    live: false,
     refusal({ rows }) {
       const read = parseRows(rows)
       return read.ok ? null : sentence(read.error)
@@ -96,7 +89,6 @@ export class DatabaseSettings {
     label: 'Tables in SQL',
     says: 'CREATE TABLE and INSERT statements for up to 4 tables. They replace the table of `rows`.',
     source: 'this lab',
-    live: false,
     refusal({ schema }, labVersion = Infinity) {
       const problem = schemaProblem(schema, { labVersion })
       return problem === null ? null : `Statement ${(problem.line ?? 0) + 1}: ${problem.message}.`
@@ -107,7 +99,6 @@ export class DatabaseSettings {
     label: 'Override named levels',
     says: 'Every transaction runs at `level`, even if it names another.',
     source: 'this lab',
-    live: false,
   })
   plan = setting(text(MAX_SQL)).with({
     default:
@@ -115,7 +106,6 @@ export class DatabaseSettings {
     label: 'Statements to run',
     says: 'The statements that the page offers, in order: `T1: begin; read x; commit | T2: SELECT * FROM t`.',
     source: 'this lab',
-    live: false,
     refusal({ plan }) {
       const read = readPlan(plan)
       return read.ok ? null : sentence(read.error)

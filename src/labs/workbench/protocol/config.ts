@@ -12,14 +12,12 @@ export class Settings {
     label: 'Exercise',
     says: 'Sets the clients’ requests and the checks.',
     source: 'this lab',
-    live: false,
   })
   code = setting(text(LONGEST_PROGRAM)).with({
     default: '',
     label: 'Program',
     says: 'The source of the program that all servers run. Without one they run an example: the starter of “Broadcast”, or a program that echoes.',
     source: 'this lab',
-    live: false,
   })
   patience = setting(duration(ms(1), ms(60_000))).with({
     default: ms(2_000),

@@ -61,7 +61,6 @@ export class Settings {
     label: 'Session timeout',
     says: 'The timeout that a client asks for. Its session expires if the leader hears nothing of it for this long.',
     source: 'this lab; zkCli asks for 30 s',
-    live: false,
     control: {
       type: 'select',
       id: 'timeout',
@@ -78,21 +77,18 @@ export class Settings {
     label: 'tickTime',
     says: 'The unit of the servers’ timeouts. The leader pings twice a tick and expires sessions once a tick.',
     source: 'conf/zoo_sample.cfg',
-    live: false,
   })
   clients = setting(count(1, MAX_CLIENTS)).with({
     default: 3,
     label: 'Clients',
     says: 'The first client connects to n1, the second to n2, and so on.',
     source: 'this lab',
-    live: false,
   })
   recipe = setting(choice(RECIPES)).with({
     default: 'lock',
     label: 'Clients run',
     says: 'The program that every client starts: a lock, a leader election, or a registration as a service.',
     source: 'ZooKeeper Recipes and Solutions',
-    live: false,
     applies: ({ topic }) => topic === 'locks',
   })
   holdTime = setting(duration(0, seconds(600))).with({
@@ -108,21 +104,18 @@ export class Settings {
     label: 'syncLimit',
     says: 'A leader and a follower give each other up after this many ticks of silence.',
     source: 'conf/zoo_sample.cfg',
-    live: false,
   })
   initLimit = setting(count(1, 30_000)).with({
     default: 10,
     label: 'initLimit',
     says: 'The ticks that a follower has to connect to a new leader and catch up.',
     source: 'conf/zoo_sample.cfg',
-    live: false,
   })
   observers = setting(count(0, 8)).with({
     default: 0,
     label: 'Observers',
     says: 'This many servers, counted from the last, copy the tree but do not vote. One server always votes.',
     source: 'ZooKeeper Observers Guide',
-    live: false,
     random: { start: [0, 0, 1] },
   })
   minSessionTicks = setting(count(1, 100_000)).with({
@@ -130,14 +123,12 @@ export class Settings {
     label: 'Shortest session, in ticks',
     says: 'A server raises a shorter timeout to this (minSessionTimeout).',
     source: GUIDE,
-    live: false,
   })
   maxSessionTicks = setting(count(1, 100_000)).with({
     default: 20,
     label: 'Longest session, in ticks',
     says: 'A server lowers a longer timeout to this (maxSessionTimeout).',
     source: GUIDE,
-    live: false,
     refusal: ({ minSessionTicks, maxSessionTicks }) =>
       maxSessionTicks < minSessionTicks ? `Expected at least the shortest session of ${minSessionTicks} ticks.` : null,
   })
@@ -146,7 +137,6 @@ export class Settings {
     label: 'Transactions kept for a DIFF',
     says: 'A follower that misses more than these gets a snapshot. A real server keeps at least 500.',
     source: `${GUIDE}, commitLogCount`,
-    live: false,
     random: { start: [5, 500] },
   })
   containerCheck = setting(duration(ms(100), seconds(3600))).with({
@@ -154,21 +144,18 @@ export class Settings {
     label: 'Container check every',
     says: 'The leader deletes empty containers and old TTL znodes this often.',
     source: `${GUIDE}, the Java property znode.container.checkIntervalMs`,
-    live: false,
   })
   firstCounter = setting(count(0, COUNTERS - 2)).with({
     default: 0,
     label: 'First zxid counter',
     says: 'The first leader counts on from here. Near 4,294,967,295 the counter soon runs out.',
     source: 'zookeeper.testingonly.initialZxid',
-    live: false,
   })
   topic = setting(choice(TOPICS)).with({
     default: 'locks',
     label: 'Topic',
     says: 'Chooses the picture. Only “locks” has a shared store, and clients that start a recipe by themselves.',
     source: 'this lab',
-    live: false,
   })
 }
 

@@ -63,7 +63,6 @@ export class ShopSettings {
     label: 'Commit protocol',
     says: '`twoPhase`: one transaction over till, stock, bar and shelf. `saga`: each step commits on its own and is compensated after a failure.',
     source: 'Gray 1978; Garcia-Molina & Salem 1987',
-    live: false,
     control: {
       type: 'segments',
       id: 'protocol',
@@ -80,7 +79,6 @@ export class ShopSettings {
     label: 'Publishing to the bar',
     says: '`outbox`: a row of the same transaction, sent until it is confirmed. `both`: the stock commits, and then sends a message.',
     source: 'Richardson, Transactional outbox',
-    live: false,
     applies: isSaga,
   })
   askOthers = setting(toggle).with({
@@ -105,7 +103,6 @@ export class ShopSettings {
     label: 'Pay first',
     says: 'When off, the cup is queued first and may already be made when the card is declined.',
     source: 'Hohpe 2004, Starbucks Does Not Use Two-Phase Commit',
-    live: false,
     random: { chance: 0.7 },
   })
   voteTimeout = setting(duration(ms(10), seconds(60))).with({
@@ -189,7 +186,6 @@ export class ShopSettings {
     label: 'Guests',
     says: 'The number of customers who keep ordering on their own.',
     source: HERE,
-    live: false,
     ofClients: true,
   })
   customerPatience = setting(duration(ms(100), seconds(600))).with({
@@ -205,7 +201,6 @@ export class ShopSettings {
     label: 'Beans in stock',
     says: 'Each drink takes one.',
     source: HERE,
-    live: false,
     random: { start: [3, 100] },
   })
   purse = setting(count(0, 100_000)).with({
@@ -213,7 +208,6 @@ export class ShopSettings {
     label: 'Coins in each purse',
     says: 'A drink costs 4.',
     source: HERE,
-    live: false,
     ofClients: true,
     random: { start: [8, 400] },
   })
