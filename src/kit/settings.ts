@@ -24,8 +24,10 @@ interface WithConfig<Config extends object> extends LabTypes {
 
 /** All that a lab says about one setting, besides its key and its kind. */
 interface Description<Config extends object, Value>
-  extends Omit<Setting<WithConfig<Config>>, 'key' | 'kind' | 'live' | 'told' | 'control' | 'random'> {
+  extends Omit<Setting<WithConfig<Config>>, 'key' | 'kind' | 'source' | 'live' | 'told' | 'control' | 'random'> {
   default: Value
+  /** The paper or system that it comes from. Omit it only for the lab's own choice. */
+  source?: string
   /** It can change during a run. Other settings need a new run. */
   live?: boolean
   told?(value: Value): string
@@ -55,7 +57,7 @@ export const settingsOf =
   <Kind extends Setting<LabTypes>['kind']>(kind: Kind) => ({
     with: ({ default: usual, ...rest }: Description<Config, ValueOf<Kind>>): Declaration<ValueOf<Kind>> => ({
       default: usual,
-      fields: { live: false, ...rest, kind },
+      fields: { source: 'this lab', live: false, ...rest, kind },
     }),
   })
 

@@ -53,14 +53,12 @@ export class CommonSettings {
     default: 'order',
     label: 'Topic',
     says: 'Servers broadcast chat messages (order), or pay each other and take snapshots.',
-    source: 'this lab',
     random: { start: ['order', 'order', 'snapshots'] },
   })
   resend = setting(duration(ms(20), seconds(60))).with({
     default: ms(300),
     label: 'Resend every',
     says: 'A server repeats unacknowledged messages this often.',
-    source: 'this lab',
     live: true,
     random: { start: [ms(100), ms(300)] },
   })

@@ -56,7 +56,6 @@ export class Settings {
     default: 0,
     label: 'Power of the last node (%)',
     says: 'Its share of the hash power. The others share the rest. With 0, all are equal.',
-    source: 'this lab',
     live: true,
     refusal: powerProblem,
   })
@@ -64,7 +63,6 @@ export class Settings {
     default: '',
     label: 'Power of single nodes (%)',
     says: 'Shares of the hash power, as in `n1 40, n2 0`. Nodes without one divide the rest. A node’s menu sets it.',
-    source: 'this lab',
     live: true,
     refusal: powerProblem,
   })
@@ -72,7 +70,6 @@ export class Settings {
     default: 100,
     label: 'Total hash power (%)',
     says: 'Relative to the start. The difficulty follows at the end of the window.',
-    source: 'this lab',
     live: true,
   })
   spacing = setting(duration(ms(300), seconds(600))).with({
@@ -92,7 +89,6 @@ export class Settings {
     default: 10,
     label: 'Payments per block',
     says: 'The most that a valid block holds.',
-    source: 'this lab',
   })
   tieBreak = setting(choice(['first', 'random'])).with({
     default: 'first',
@@ -120,7 +116,6 @@ export class Settings {
     default: 'forks',
     label: 'Topic',
     says: 'In work, nodes hash real headers. In forks and attacks, mining times are drawn.',
-    source: 'this lab',
     random: { start: ['forks', 'attacks'] },
   })
 }

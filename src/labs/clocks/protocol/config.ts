@@ -154,7 +154,6 @@ export class Settings {
     default: ms(1000),
     label: 'A client waits',
     says: 'After this timeout the outcome is unknown.',
-    source: 'this lab',
     live: true,
     ofClients: true,
   })
@@ -162,7 +161,6 @@ export class Settings {
     default: 'auto',
     label: 'Label events with',
     says: 'The clock that the page shows until you choose one. It does not change the run.',
-    source: 'this lab',
     live: true,
     applies: (config) => !isLastWrite(config),
   })
@@ -170,7 +168,6 @@ export class Settings {
     default: '',
     label: 'Picked events',
     says: 'In a given diagram, the one or two events that the page picks until you do. It does not change the run.',
-    source: 'this lab',
     live: true,
     applies: ({ start }) => start !== '',
   })
@@ -178,7 +175,6 @@ export class Settings {
     default: 'latest',
     label: 'Compare the decisions',
     says: 'latest: the last two. linked: the last two that a message links. It does not change the run.',
-    source: 'this lab',
     live: true,
     applies: (config) => !isLastWrite(config),
   })

@@ -56,7 +56,6 @@ export class Settings {
     default: ms(500),
     label: 'Synchronise every',
     says: 'A device sends its state to a random peer this often, or asks that peer for the operations that it lacks.',
-    source: 'this lab',
     live: true,
     random: { start: [ms(100), ms(500)] },
   })
@@ -64,7 +63,6 @@ export class Settings {
     default: 0,
     label: 'Tickets',
     says: 'Above 0, the counter starts with this many tickets, and a device sells one only if it shows one. At 0 it counts likes.',
-    source: 'this lab',
     applies: ({ data }) => data === 'counter',
     random: { start: [0, 0, 3] },
   })
@@ -79,7 +77,6 @@ export class Settings {
     default: 'Hello!',
     label: 'Starting text',
     says: 'The text that every device starts with.',
-    source: 'this lab',
     applies: ({ data }) => data === 'text',
     refusal: (config) => unprintable(config.text),
     random: { start: ['', 'Hello!', 'é 👩‍👩‍👧'] },
@@ -88,7 +85,6 @@ export class Settings {
     default: seconds(1),
     label: 'Client waits',
     says: 'After this long without an answer from its device, a client gives up: the outcome is unknown.',
-    source: 'this lab',
     live: true,
     ofClients: true,
   })

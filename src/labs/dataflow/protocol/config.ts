@@ -58,7 +58,6 @@ export class Settings {
     default: seconds(1),
     label: 'Time per block',
     says: 'A map task takes this long. A reduce task takes half, and a cached block a fifth.',
-    source: 'this lab',
     live: true,
     applies: hasJobs,
   })
@@ -108,7 +107,6 @@ export class Settings {
     default: 3,
     label: 'Reducers',
     says: 'The number of reduce tasks.',
-    source: 'this lab',
     applies: hasJobs,
   })
   map = setting(choice(['count', 'length', 'line'])).with({
@@ -129,7 +127,6 @@ export class Settings {
     default: 0,
     label: 'Back up a task after',
     says: 'With the paper’s backup tasks, a task gets its copy only when it has run this long.',
-    source: 'this lab',
     live: true,
     applies: (config) => hasJobs(config) && config.backup === 'paper',
   })
@@ -137,7 +134,6 @@ export class Settings {
     default: 0,
     label: 'Large block',
     says: 'The map of this block takes ten times as long on any worker. With 0, all blocks are alike.',
-    source: 'this lab',
     applies: ({ system }) => system === 'mapreduce',
   })
   slots = setting(count(1, 4)).with({
@@ -184,7 +180,6 @@ export class Settings {
     default: false,
     label: 'Random task times',
     says: 'Task times are exponentially distributed around their usual value.',
-    source: 'this lab',
     live: true,
     applies: hasJobs,
   })
@@ -216,7 +211,6 @@ export class Settings {
     default: seconds(1),
     label: 'Time limit of a query',
     says: 'The master then answers with the replies that it has.',
-    source: 'this lab',
     live: true,
     applies: isBatch,
   })
@@ -224,7 +218,6 @@ export class Settings {
     default: 'collect',
     label: 'First job',
     says: 'The program of the job that starts by itself. The verb run describes each.',
-    source: 'this lab',
     applies: ({ system }) => system === 'rdd',
     random: { start: ['collect', 'top', 'deal'] },
   })
@@ -232,7 +225,6 @@ export class Settings {
     default: 0,
     label: 'Lines already counted',
     says: 'The run begins with the counts of this many lines in the store, and the spout continues there.',
-    source: 'this lab',
     applies: ({ system, state }) => system === 'stream' && state !== 'memory',
   })
   deadAfter = setting(duration(seconds(1), seconds(1000))).with({
@@ -247,14 +239,12 @@ export class Settings {
     default: ms(50),
     label: 'First job starts after',
     says: 'The time from the master’s start to the first job.',
-    source: 'this lab',
     applies: isBatch,
   })
   lineEvery = setting(duration(ms(10), seconds(10))).with({
     default: ms(250),
     label: 'One line every',
     says: 'The spout emits a new line this often, with at most 6 open. In Lambda it reads a backlog faster.',
-    source: 'this lab',
     live: true,
     applies: hasStream,
   })
@@ -270,7 +260,6 @@ export class Settings {
     default: seconds(2),
     label: 'Pause between batch runs',
     says: 'The batch layer then counts the whole log again.',
-    source: 'this lab',
     live: true,
     applies: ({ system }) => system === 'lambda',
     control: {
@@ -285,7 +274,6 @@ export class Settings {
     default: false,
     label: 'Buggy code: keep capitals',
     says: 'Both layers forget to lower-case words.',
-    source: 'this lab',
     live: true,
     applies: ({ system }) => system === 'lambda',
   })
@@ -293,14 +281,12 @@ export class Settings {
     default: 'mapreduce',
     label: 'System',
     says: 'MapReduce, Spark (rdd), Storm (stream) or the Lambda architecture.',
-    source: 'this lab',
     random: { start: ['mapreduce', 'rdd', 'stream', 'lambda'] },
   })
   text = setting(text(MAX_TEXT_BYTES)).with({
     default: '',
     label: 'Text',
     says: 'The text to count, up to 250 kB. If empty, Poe’s “The Raven”.',
-    source: 'this lab',
     refusal: (config) => (config.text === '' ? null : textProblem(config.text)),
   })
 }

@@ -119,7 +119,6 @@ export class BullySettings {
     default: ms(100),
     label: 'Heartbeat',
     says: 'The leader repeats its announcement this often, and five missed ones start an election. With 0, only a restart or you start one.',
-    source: 'this lab',
     refusal: ({ heartbeat }) => (heartbeat > 0 && heartbeat < ms(5) ? 'heartbeat: expected 0 or at least 5 ms' : null),
   })
   resultTimeout = setting(duration(ms(10), seconds(10))).with({
@@ -136,7 +135,6 @@ export class LockSettings {
     default: ms(200),
     label: 'Stay inside for',
     says: 'A server leaves the critical section after this time.',
-    source: 'this lab',
     live: true,
   })
 }
@@ -146,7 +144,6 @@ export class CentralSettings extends LockSettings {
     default: false,
     label: 'Enter without the lock',
     says: 'Servers do not ask the manager, so their updates of the shared file can overwrite each other.',
-    source: 'this lab',
   })
 }
 

@@ -59,7 +59,6 @@ export class CommonSettings {
     default: 'messengers',
     label: 'Problem',
     says: 'Two armies and lost messengers, monitors that see different things, generals that lie, or replicas (PBFT).',
-    source: 'this lab',
   })
 }
 
@@ -74,25 +73,21 @@ export class ArmySettings {
     default: 1,
     label: 'Messengers per message',
     says: 'One that gets through is enough.',
-    source: 'this lab',
   })
   spare = setting(count(0, 8)).with({
     default: 0,
     label: 'Messages that may be missing',
     says: 'A general attacks if no more than this many of the messages that it expects are missing.',
-    source: 'this lab',
   })
   capture = setting(choice(['worst', 'random', 'network'])).with({
     default: 'worst',
     label: 'How messengers are lost',
     says: '`worst`: an enemy who knows the plan takes those that hurt most. `random`: it takes some. `network`: they are lost like any message.',
-    source: 'this lab',
   })
   taken = setting(count(0, 100)).with({
     default: 20,
     label: 'Messengers captured (%)',
     says: 'The share of messengers that the enemy captures when it picks at random.',
-    source: 'this lab',
     live: true,
     applies: ({ capture }) => capture === 'random',
   })
@@ -107,7 +102,6 @@ export class ArmySettings {
     default: ms(100),
     label: 'Timeout of a payment',
     says: 'How long the shop waits for the bank before its first retry.',
-    source: 'this lab',
     applies: ({ retry }) => retry !== 'never',
   })
 }
@@ -132,7 +126,6 @@ export class MonitoringSettings {
     default: false,
     label: 'A third monitor',
     says: 'With two that differ, nobody knows which one is right.',
-    source: 'this lab',
     control: {
       type: 'switch',
       id: 'third-monitor',
@@ -165,13 +158,11 @@ export class GeneralSettings {
     default: 'attack',
     label: 'The commander’s order',
     says: 'What a loyal commander tells everybody.',
-    source: 'this lab',
   })
   liars = setting(text(300)).with({
     default: '',
     label: 'Traitors from the beginning',
     says: 'Who lies, how, and to whom: `C split, L3 byHand L1=attack`.',
-    source: 'this lab',
     refusal: ({ liars }) =>
       readLiars(liars) === null ? `Expected generals and how they lie, as in “C split, L3 byHand L1=attack”.` : null,
   })

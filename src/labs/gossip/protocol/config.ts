@@ -280,7 +280,6 @@ export class Settings {
     default: 'formed',
     label: 'A run begins',
     says: 'formed: all know each other. join: each knows itself and its seeds alone.',
-    source: 'this lab',
     applies: isSwim,
     random: { start: ['formed', 'formed', 'join'] },
   })
@@ -389,7 +388,6 @@ export class Settings {
     default: ms(1000),
     label: 'Heartbeat every',
     says: 'Each server sends its watchers a heartbeat this often, or raises its counter and gossips its table.',
-    source: 'this lab',
     live: true,
     applies: (config) => !isSwim(config),
     random: { later: [ms(500), ms(1000)] },
@@ -398,7 +396,6 @@ export class Settings {
     default: ms(2000),
     label: 'Heartbeat timeout',
     says: 'After a longer silence, a watcher believes the server dead until its next heartbeat.',
-    source: 'this lab',
     live: true,
     applies: (config) => !isSwim(config) && !hasCounters(config) && !config.start,
     control: {
@@ -447,7 +444,6 @@ export class Settings {
     default: 0,
     label: 'A message takes',
     says: 'Processing time of each message; a slow server takes a multiple.',
-    source: 'this lab',
     live: true,
     random: { later: [0, ms(1)] },
   })

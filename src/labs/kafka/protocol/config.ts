@@ -245,21 +245,18 @@ export class Settings {
     default: 1,
     label: 'Producers',
     says: 'w1, w2 and so on, each in the rack of a broker.',
-    source: 'this lab',
     ofClients: true,
   })
   poem = setting(toggle).with({
     default: true,
     label: 'A poem',
     says: 'The first producer writes the lines of a poem by itself.',
-    source: 'this lab',
     ofClients: true,
   })
   poemEvery = setting(TIME).with({
     default: ms(200),
     label: 'A line every',
     says: 'How fast the poem is written.',
-    source: 'this lab',
     live: true,
     applies: ({ poem }) => poem,
     ofClients: true,
@@ -268,7 +265,6 @@ export class Settings {
     default: 1,
     label: 'Consumers',
     says: 'c1, c2 and so on, each in the rack of a broker.',
-    source: 'this lab',
     ofClients: true,
   })
   pollRecords = setting(count(1, 10_000)).with({
@@ -283,7 +279,6 @@ export class Settings {
     default: 0,
     label: 'Work on a record',
     says: 'How long a consumer takes for each record that it has polled.',
-    source: 'this lab',
     live: true,
     ofClients: true,
     random: { start: [0, 0, ms(25), ms(60)] },
@@ -309,7 +304,6 @@ export class Settings {
     default: 6,
     label: 'In the group at first',
     says: 'This many consumers join at the start. The others can join later.',
-    source: 'this lab',
     applies: hasGroup,
     ofClients: true,
   })

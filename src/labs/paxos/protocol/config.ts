@@ -85,7 +85,6 @@ export class Settings {
     default: 2,
     label: 'Own values',
     says: 'One value: this many servers propose a value of their own when the run begins.',
-    source: 'this lab',
     applies: isValue,
     random: { start: [0, 2, 3] },
   })
@@ -93,7 +92,6 @@ export class Settings {
     default: ms(150),
     label: 'Ask again after',
     says: 'A proposer that has too few answers asks the silent servers again, in the same ballot.',
-    source: 'this lab',
     live: true,
     applies: isValue,
   })
@@ -101,7 +99,6 @@ export class Settings {
     default: ms(250),
     label: 'Client asks again after',
     says: 'Without an answer for this long, a client asks again. A conditional write is asked for once.',
-    source: 'this lab',
     live: true,
     applies: ({ mode }) => mode !== 'keys',
     ofClients: true,
@@ -110,7 +107,6 @@ export class Settings {
     default: ms(2000),
     label: 'Client gives up after',
     says: 'Then it does not know whether its request took effect.',
-    source: 'this lab',
     live: true,
     ofClients: true,
   })

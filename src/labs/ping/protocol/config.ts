@@ -11,21 +11,18 @@ export class Settings {
     default: ms(500),
     label: 'Ping every',
     says: 'Each server pings the next one in the ring this often.',
-    source: 'this lab',
     live: true,
   })
   timeout = setting(duration(ms(1), seconds(60))).with({
     default: ms(200),
     label: 'Answer within',
     says: 'A ping without an answer for this long is missed. Below the round trip, every ping is.',
-    source: 'this lab',
     live: true,
   })
   patience = setting(duration(ms(1), seconds(60))).with({
     default: ms(1000),
     label: 'Client waits',
     says: 'After this long without a report, the client gives up: the outcome is unknown.',
-    source: 'this lab',
     live: true,
     ofClients: true,
   })

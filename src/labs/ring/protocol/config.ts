@@ -166,7 +166,6 @@ export class StoreSettings {
     default: 'numbers',
     label: 'The workload stores',
     says: 'numbers: k1, k2 and so on. customers: up to 24 names with favourite drinks.',
-    source: 'this lab',
   })
   versions = setting(choice(['siblings', 'lastWrite'])).with({
     default: 'siblings',
@@ -230,7 +229,6 @@ export class StoreSettings {
     default: 0,
     label: 'Placement seed',
     says: 'It is hashed with each server’s name, so another number puts the servers at other positions. 0: the name alone.',
-    source: 'this lab',
     applies: isRing,
   })
   racks = setting(count(0, 8)).with({
@@ -261,7 +259,6 @@ export class StoreSettings {
     default: 0,
     label: 'Repair a returning server after',
     says: 'Hints and anti-entropy wait this long after a silent server has answered again. Read repair does not wait.',
-    source: 'this lab',
     live: true,
     applies: isRing,
     random: { later: [0, ms(500)] },
@@ -335,7 +332,6 @@ export class StoreSettings {
     default: 8,
     label: 'Keys in a parcel',
     says: 'Ranges and hints travel in parcels of this many keys.',
-    source: 'this lab',
     live: true,
     applies: isRing,
     random: { later: [1, 100] },
@@ -344,7 +340,6 @@ export class StoreSettings {
     default: false,
     label: 'Stream keys to new owners',
     says: 'Raising N sends the new copies at once, and anti-entropy leaves the keys of a join, leave or move to its stream.',
-    source: 'this lab',
     applies: isRing,
   })
   dropMoved = setting(toggle).with({
@@ -360,7 +355,6 @@ export class StoreSettings {
     default: ms(1200),
     label: 'A client waits',
     says: 'Then it does not know what happened, and asks another server next time.',
-    source: 'this lab',
     live: true,
     ofClients: true,
     warning(config) {
@@ -412,7 +406,6 @@ export class ChordSettings {
     default: ms(200),
     label: 'A node counts as failed after',
     says: 'A node that has not answered for this long is dropped from the tables.',
-    source: 'this lab',
     live: true,
     random: { later: [ms(100), ms(400)] },
   })

@@ -36,7 +36,6 @@ export class CommonSettings {
     default: 'database',
     label: 'Part of the lab',
     says: '`database`: sessions that use one database. `shop`: a coffee shop, whose till, stock, bar and shelf have a store each.',
-    source: 'this lab',
   })
 }
 
@@ -59,7 +58,6 @@ export class DatabaseSettings {
     default: 3,
     label: 'Sessions',
     says: 'Each can have one transaction at a time.',
-    source: 'this lab',
     random: { start: [3, 4] },
   })
   trigger = setting(toggle).with({
@@ -78,7 +76,6 @@ export class DatabaseSettings {
     default: 'x = 100',
     label: 'The table',
     says: 'Its rows at the beginning: `x = 100, y = 100`.',
-    source: 'this lab',
     refusal({ rows }) {
       const read = parseRows(rows)
       return read.ok ? null : sentence(read.error)
@@ -88,7 +85,6 @@ export class DatabaseSettings {
     default: '',
     label: 'Tables in SQL',
     says: 'CREATE TABLE and INSERT statements for up to 4 tables. They replace the table of `rows`.',
-    source: 'this lab',
     refusal({ schema }, labVersion = Infinity) {
       const problem = schemaProblem(schema, { labVersion })
       return problem === null ? null : `Statement ${(problem.line ?? 0) + 1}: ${problem.message}.`
@@ -98,14 +94,12 @@ export class DatabaseSettings {
     default: false,
     label: 'Override named levels',
     says: 'Every transaction runs at `level`, even if it names another.',
-    source: 'this lab',
   })
   plan = setting(text(MAX_SQL)).with({
     default:
       'T1: begin; read x | T2: begin; read x | T1: write x = read + 30 | T2: write x = read + 20 | T1: commit | T2: commit',
     label: 'Statements to run',
     says: 'The statements that the page offers, in order: `T1: begin; read x; commit | T2: SELECT * FROM t`.',
-    source: 'this lab',
     refusal({ plan }) {
       const read = readPlan(plan)
       return read.ok ? null : sentence(read.error)

@@ -11,19 +11,16 @@ export class Settings {
     default: 'broadcast',
     label: 'Exercise',
     says: 'Sets the clients’ requests and the checks.',
-    source: 'this lab',
   })
   code = setting(text(LONGEST_PROGRAM)).with({
     default: '',
     label: 'Program',
     says: 'The source of the program that all servers run. Without one they run an example: the starter of “Broadcast”, or a program that echoes.',
-    source: 'this lab',
   })
   patience = setting(duration(ms(1), ms(60_000))).with({
     default: ms(2_000),
     label: 'Client waits',
     says: 'After this long without an answer, a client gives up: it does not know what happened.',
-    source: 'this lab',
     live: true,
     ofClients: true,
   })
@@ -31,14 +28,12 @@ export class Settings {
     default: 100_000,
     label: 'Largest message',
     says: 'A server crashes if it sends a message with more characters than this, as JSON. 0 means no limit.',
-    source: 'this lab',
     live: true,
   })
   stateLimit = setting(count(0, 100_000_000)).with({
     default: 100_000,
     label: 'Largest state',
     says: 'A server crashes if its state holds more values than this: fields, items, and one for every 10 characters of a string. 0 means no limit.',
-    source: 'this lab',
     live: true,
   })
 }

@@ -82,7 +82,6 @@ export class Settings {
     default: 3,
     label: 'Clients',
     says: 'The first client connects to n1, the second to n2, and so on.',
-    source: 'this lab',
   })
   recipe = setting(choice(RECIPES)).with({
     default: 'lock',
@@ -95,7 +94,6 @@ export class Settings {
     default: 0,
     label: 'Hold the lock for',
     says: 'A holder releases the lock after this time and queues again. With 0 it keeps the lock.',
-    source: 'this lab',
     live: true,
     random: { start: [0, ms(400), ms(400)] },
   })
@@ -155,7 +153,6 @@ export class Settings {
     default: 'locks',
     label: 'Topic',
     says: 'Chooses the picture. Only “locks” has a shared store, and clients that start a recipe by themselves.',
-    source: 'this lab',
   })
 }
 

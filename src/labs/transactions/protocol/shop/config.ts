@@ -117,14 +117,12 @@ export class ShopSettings {
     default: ms(500),
     label: 'Retry interval',
     says: 'A message without an answer is sent again, with the same key.',
-    source: HERE,
     live: true,
   })
   tries = setting(count(1, 20)).with({
     default: 3,
     label: 'Attempts per step',
     says: 'The saga compensates after this many unanswered attempts.',
-    source: HERE,
     live: true,
     applies: isSaga,
   })
@@ -132,7 +130,6 @@ export class ShopSettings {
     default: ms(100),
     label: 'Time to pay',
     says: 'The till serves one customer at a time.',
-    source: HERE,
     live: true,
     random: { start: [ms(20), ms(100)] },
   })
@@ -140,7 +137,6 @@ export class ShopSettings {
     default: 0,
     label: 'Time to fetch milk',
     says: 'In a saga, the stock’s transaction for a latte stays open this long after it numbers its outbox row. A later espresso can commit first.',
-    source: HERE,
     live: true,
     applies: isSaga,
   })
@@ -148,7 +144,6 @@ export class ShopSettings {
     default: ms(300),
     label: 'Time to make a drink',
     says: 'Each of the two baristas makes one at a time.',
-    source: HERE,
     live: true,
     random: { start: [ms(50), ms(300)] },
   })
@@ -171,28 +166,24 @@ export class ShopSettings {
     default: 2,
     label: 'Remakes',
     says: 'How often a failed drink is retried, each time by the other barista.',
-    source: HERE,
     live: true,
   })
   pickup = setting(duration(ms(10), seconds(600))).with({
     default: seconds(5),
     label: 'Pickup timeout',
     says: 'A drink that is not picked up in this time is written off.',
-    source: HERE,
     live: true,
   })
   guests = setting(count(0, 5)).with({
     default: 4,
     label: 'Guests',
     says: 'The number of customers who keep ordering on their own.',
-    source: HERE,
     ofClients: true,
   })
   customerPatience = setting(duration(ms(100), seconds(600))).with({
     default: seconds(10),
     label: 'Customer timeout',
     says: 'A customer leaves after this long without an answer.',
-    source: HERE,
     live: true,
     ofClients: true,
   })
@@ -200,14 +191,12 @@ export class ShopSettings {
     default: 100,
     label: 'Beans in stock',
     says: 'Each drink takes one.',
-    source: HERE,
     random: { start: [3, 100] },
   })
   purse = setting(count(0, 100_000)).with({
     default: 40,
     label: 'Coins in each purse',
     says: 'A drink costs 4.',
-    source: HERE,
     ofClients: true,
     random: { start: [8, 400] },
   })
