@@ -1,3 +1,4 @@
+import { sharesOf } from '../view-model/circle-view.ts'
 import { draw, type FigureCheck, stream, type WrittenFigure } from '../../../kit/index.ts'
 import { boundedPartitioner } from '../protocol/partition/bounded-load.ts'
 import { jumpPartitioner } from '../protocol/partition/jump.ts'
@@ -5,7 +6,6 @@ import { ketamaPartitioner } from '../protocol/partition/ketama.ts'
 import { maglevTable } from '../protocol/partition/maglev.ts'
 import { moduloPartitioner } from '../protocol/partition/modulo.ts'
 import type { Partitioner, Server } from '../protocol/partition/partitioner.ts'
-import type { Points } from '../protocol/partition/points.ts'
 import { preferenceList } from '../protocol/partition/preference.ts'
 import { rendezvousPartitioner } from '../protocol/partition/rendezvous.ts'
 import { ringPartitioner } from '../protocol/partition/token-ring.ts'
@@ -41,7 +41,7 @@ function tokenShares(n: number, tokens: number, long: number, short: number): Fi
     setup:
       'The stretches of the circle that each server owns by the hashes of its tokens, exactly, for another ring each time.',
     trials: { short, long },
-    prepare: () => (seed) => [squaredVariation(stretches(ringPartitioner(servers(n), { tokens, seed }).points, n))],
+    prepare: () => (seed) => [squaredVariation(sharesOf(ringPartitioner(servers(n), { tokens, seed }).points, n))],
     figures: [variation(n, tokens)],
   }
 }
@@ -52,7 +52,7 @@ function ketamaShares(n: number, long: number, short: number): FigureCheck {
     title: `Shares of ketama’s continuum, ${n} servers of one weight`,
     setup: 'The stretches that each server owns by its 160 points, exactly, for other names each time.',
     trials: { short, long },
-    prepare: () => (seed) => [squaredVariation(stretches(ketamaPartitioner(servers(n, seed)).points, n))],
+    prepare: () => (seed) => [squaredVariation(sharesOf(ketamaPartitioner(servers(n, seed)).points, n))],
     figures: [variation(n, 160)],
   }
 }
@@ -205,17 +205,6 @@ function boundedPeak(c: number): FigureCheck {
       },
     ],
   }
-}
-
-/** The total arc length that each of n servers owns. */
-function stretches({ at, owner }: Points, n: number): number[] {
-  const lengths = Array.from({ length: n }, () => 0)
-  for (let i = 0; i < at.length; i++) {
-    const before = i === 0 ? (at.at(-1) as number) - 4294967296 : (at[i - 1] as number)
-    const who = owner[i] as number
-    lengths[who] = (lengths[who] as number) + (at[i] as number) - before
-  }
-  return lengths
 }
 
 function loadsOf(by: Partitioner, keys: number, seed: number): number[] {

@@ -32,7 +32,7 @@ export function viewRanges({ layout, splitAt }: RingConfig, servers: number): re
 export const LETTERS = '0123456789abcdefghijklmnopqrstuvwxyz'
 
 /** Each server's share of the circle. */
-export function sharesOf({ at, owner }: CircleView, servers: number): number[] {
+export function sharesOf({ at, owner }: Record<'at' | 'owner', ArrayLike<number>>, servers: number): number[] {
   const shares = Array.from({ length: servers }, () => 0)
   for (let i = 0; i < at.length; i++) {
     const before = i === 0 ? (at[at.length - 1] as number) - CIRCLE : (at[i - 1] as number)
