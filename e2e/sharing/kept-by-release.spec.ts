@@ -108,6 +108,15 @@ test('the surveys’ addresses of 1.2.0 and 1.5.0 give the same runs', async ({ 
   }
 })
 
+test('the addresses of a slide and of its figure from 1.7.0 open them @release', async ({ page }) => {
+  const { slide, figure } = JSON.parse(saved('2c02e17f/lecture/addresses.json')) as Record<'slide' | 'figure', string>
+  const loaded = { timeout: 30_000 }
+  await page.goto(slide)
+  await expect(page.locator('main .lecture-slide').getByRole('heading')).toHaveText(/^An early “ok”/, loaded)
+  await page.goto(figure)
+  await expect(page.getByRole('navigation', { name: 'Steps' })).toContainText('Step 3 of 3: Answer at once', loaded)
+})
+
 test('the tests that releases have exported pass unedited @release', async () => {
   test.slow()
   const files = [

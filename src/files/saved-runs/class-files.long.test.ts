@@ -39,3 +39,14 @@ it('a hand-in of 1090aa47 keeps its questions, which the secret gives, and its w
     students: [{ tasks: tasks.slice(-1), notes: [expect.stringContaining('only with the teacher’s copy')] }],
   })
 })
+
+it('a hand-in of 2c02e17f is marked with the teacher’s copy, which has a figure and a model answer', async () => {
+  const file = (name: string) => join(import.meta.dirname, 'saved/2c02e17f/class', name)
+  const { stdout } = await netsplit('grade', file('hand-in.json'), '--assignment', file('teacher-copy.json'), '--json')
+  const tasks = [
+    { of: 1 },
+    { of: 1, checks: [{ passed: false }], problem: null },
+    { of: 4, written: { answer: 'Two majorities share a server.' } },
+  ]
+  expect(JSON.parse(stdout)).toMatchObject({ students: [{ name: 'Zoë Müller', tasks }] })
+})

@@ -72,6 +72,12 @@ it.each([
   '4d151638/scenarios/one-cut.yaml',
   '4d151638/scenarios/rolling-restart.yaml',
   '4d151638/scenarios/wait-out-the-doubt.yaml',
+  '2c02e17f/scenarios/a-certificate.yaml',
+  '2c02e17f/scenarios/a-reducer.yaml',
+  '2c02e17f/scenarios/asking-the-time.yaml',
+  '2c02e17f/scenarios/many-tokens.yaml',
+  '2c02e17f/scenarios/tasks-and-caches.yaml',
+  '2c02e17f/scenarios/who-knows.yaml',
 ])('%s passes', async (file) => {
   expect(await netsplit('run', join(SAVED, file))).toMatchObject({ status: 0, stderr: '' })
 })
@@ -81,6 +87,24 @@ it.each(['raft', 'gossip', 'ring'])('a %s run that 1.1.0 put into paced steps en
   const { status, stdout } = await netsplit('run', join(SAVED, '61363f1c', `talk/${lab}.json`))
   expect(status).toBe(0)
   expect(stdout).toContain(`fingerprint ${fingerprints[lab]}`)
+})
+
+it('a scenario of 1.7.0 keeps its first index', async () => {
+  expect(await netsplit('run', join(SAVED, '2c02e17f/scenarios/first-index.yaml'))).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('every server has a snapshot up to index 9'),
+  })
+})
+
+it('a link of 1.7.0 keeps its 500 virtual nodes, and the sender’s client', async () => {
+  const { link = '' } =
+    (read('2c02e17f', 'links.json') as SavedLink[]).find(({ name }) => name === 'ring-many-tokens') ?? {}
+  const { view } = read('2c02e17f', 'ring-many-tokens.json') as { view: { inputs: object } }
+  expect(view.inputs).toEqual({ client: 'c2' })
+  const run = { setup: { config: { tokens: 500 } } }
+  expect(await readLink(labsOnDisk(), link, planOnDisk)).toMatchObject({
+    value: { shared: { run, view: { inputs: view.inputs } } },
+  })
 })
 
 const REWRITTEN = {

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { afterEach, describe, expect, it } from 'vitest'
 import { readAssignmentLink } from '../../../assignments/assignment-link.ts'
+import type { AssignmentFile } from '../../../assignments/assignment.ts'
 import { readCourseLink } from '../../../assignments/course/course-link.ts'
 import { stubStorage } from '../../../storage/storage.testing.ts'
 import { loadPage, type Page, unloadPage } from './load-page.testing.ts'
@@ -36,7 +37,7 @@ const recall = async (key: 'theme' | 'hosted' | 'course') => (await import('../.
 
 afterEach(unloadPage)
 
-it('has the storage of each release', () => expect(RELEASES.length).toBeGreaterThanOrEqual(8))
+it('has the storage of each release', () => expect(RELEASES.length).toBeGreaterThanOrEqual(9))
 
 it.each(RELEASES)('reads every part of what %s has stored, and changes none', async (release) => {
   const { browser, page } = await openWith(release)
@@ -142,5 +143,66 @@ describe('1090aa47', () => {
     await expectMarked(page)
     await page.assign.loadedDraft()
     expect(page.assign.useDraft.getState().file.note).toBe('Due in May')
+  })
+})
+
+describe('2c02e17f', () => {
+  const text = (name: string) => saved('2c02e17f', `class/${name}.json`)
+  const copy = (name: string) => JSON.parse(text(name)) as AssignmentFile
+  const fileOf = (name: string) => Object.assign(new File([text(name)], `${name}.json`), { webkitRelativePath: '' })
+  const written = {
+    question: '**Why** is $Q_1 \\cap Q_2$ never empty?',
+    markdown: true,
+    figure: { description: 'A server', image: expect.stringMatching(/^data:image\//) },
+  }
+
+  async function expectTeachersWork({ assign, copies, mark }: Page): Promise<void> {
+    const draft = (await assign.loadedDraft())?.file
+    expect(draft?.tasks.at(-1)).toMatchObject({ written: { ...written, modelAnswerHash: expect.any(String) } })
+    expect(assign.keptOwn.value).toMatchObject([{ title: 'Warm-up' }])
+    expect(copies.hashIn(copies.withPresentSecret(copy('replaced-copy')))).toBe(copies.hashIn(copy('renewed-copy')))
+    expect(Object.keys(copies.savedCopies.value)).toContain('748137e161f0cfb0ad3ccdc79581907e week6 marked')
+
+    await mark.markFiles([fileOf('teacher-copy'), fileOf('hand-in')])
+    const { plan, rows } = mark.useMarking.getState()
+    expect(plan?.withheld).toEqual([])
+    expect(rows.get(0)?.tasks.at(-1)).toMatchObject({ mark: 2.5, of: 4, written: { comment: 'Say why.' } })
+    const { revealedAnswers } = await import('../../teach/assignment/saved-answers.ts')
+    expect(revealedAnswers(draft!).tasks.at(-1)).toMatchObject({ written: { modelAnswer: 'Pigeonholes: $2m > n$.' } })
+  }
+
+  it('has the student’s question with its mathematics and figure, and the answer', async () => {
+    const { page } = await openWith('2c02e17f')
+    const read = await readAssignmentLink(keptBy('2c02e17f').assignment.slice(1), page.catalogue)
+    expect(read).toMatchObject({ value: { file: copy('for-students') } })
+    expect(copy('for-students').tasks.at(-1)).toMatchObject({ written })
+    const { answers, secretHash } = JSON.parse(text('hand-in')) as Record<string, unknown>
+    expect(await handInOf(page, '2c02e17f')).toMatchObject({ format: 3, name: 'Zoë Müller', secretHash, answers })
+  })
+
+  it('has the teacher’s exercise, renewed secret and points, and knows the model answer in its file', async () => {
+    await expectTeachersWork((await openWith('2c02e17f')).page)
+  })
+
+  it('has the progress, and the run with its summary', async () => {
+    await openWith('2c02e17f')
+    const { keptRuns } = await import('../../core/keep/kept-runs.ts')
+    const run = { topic: 'Consensus', summary: 'You crashed n2.', reached: 2_000_000, work: expect.any(Number) }
+    expect(keptRuns()[0]).toMatchObject(run)
+    const { practised } = await import('../../learn/practice/progress.ts')
+    expect(practised.value).toMatchObject({ kinds: { 'raft-election': { tried: 1, right: 0 } } })
+  })
+
+  it('has a backup that brings the teacher’s work back', async () => {
+    stubStorage()
+    const page = await loadPage()
+    expect(page.openBackup(saved('2c02e17f', 'browser/backup.json'))).toBeNull()
+    await expectTeachersWork(page)
+  })
+
+  it('has a backup whose refused change is newer than what the storage still holds', async () => {
+    const { page } = await openWith('2c02e17f')
+    expect(page.openBackup(saved('2c02e17f', 'browser/backup.json'))).toBeNull()
+    expect((await page.assign.loadedDraft())?.file.note).toBe('Due in May')
   })
 })
