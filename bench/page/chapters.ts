@@ -1,7 +1,6 @@
 // A chapter: when its text can be read, how soon a figure answers, and what it costs while it is read.
 import type { Browser, Page } from '@playwright/test'
 import { serveFolder } from '../../e2e/support/static-server.ts'
-import { ROOT } from '../../scripts/build/outputs.ts'
 import { chapterFiles } from '../../scripts/chapters/files.ts'
 import { type Figure, quantile } from '../figures.ts'
 import { heapOf } from '../heap.ts'
@@ -22,7 +21,7 @@ export const chapterFigures = (): Promise<Figure[]> =>
     const figures: Figure[] = [{ name: 'chapter.lab.heap', value: await heap(lab), unit: 'bytes of Raft’s sandbox' }]
     await lab.close()
     for (const name of CHAPTERS) figures.push(await textFigure(browser, name), ...(await readingFigures(browser, name)))
-    for (const { entry } of chapterFiles(ROOT))
+    for (const { entry } of chapterFiles(process.cwd()))
       if (entry.hasLecture) figures.push(await clickFigure(browser, entry.name))
     return figures
   })
