@@ -47,13 +47,15 @@ function findsOwners(copy: Player, { view: { size } }: Now): boolean {
 }
 
 /** The tables and chips, against the nodes' own fingers and a walk round the ring. */
+const textOf = (cell: unknown): string => (typeof cell === 'string' ? cell : `${Object(cell).text?.[0]}`)
+
 function stage(player: Player, { view, situation }: Now) {
   const world = worldOf(player)
   const live = liveIds(worldOf(player))
   const { size } = view
   const ownerAt = (id: number): number => (live.includes(id % size) ? id % size : ownerAt(id + 1))
   const numbersIn = ({ rows }: ReturnType<typeof ownerTable>) =>
-    rows.map(({ cells }) => cells.flatMap((cell) => `${[Object(cell).text].flat()[0]}`.match(/\d+/g) ?? []).map(Number))
+    rows.map(({ cells }) => cells.flatMap((cell) => textOf(cell).match(/\d+/g) ?? []).map(Number))
   const fingersOf = (id: number) =>
     Array.from({ length: Math.ceil(Math.log2(size)) }, (_, i) =>
       [id, 2 ** i, (id + 2 ** i) % size, nodeState(world, nameOf(id))?.fingers[i] ?? []].flat(),
