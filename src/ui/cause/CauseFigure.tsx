@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { CauseDiagram } from '../../features/cause/diagram.ts'
 import { scrollable } from '../controls/scrollable.ts'
 import { textWidth, useFontLoaded } from '../stage/text/measure.ts'
-import { useSize } from '../use-size.ts'
+import { type Size, useSize } from '../use-size.ts'
 import { CauseDrawing } from './CauseDrawing.tsx'
 import { CauseSteps, type StepsProps } from './CauseSteps.tsx'
 import { fit, type Fitted } from './fit.ts'
@@ -28,6 +28,12 @@ interface FigureProps extends Pick<StepsProps, 'onSeek' | 'askAbout'> {
 const MARGINS = 12
 const STRIP = 50
 
+/** About what `cause.css` leaves a lying drawing, beside the padding and above three lines of sentences. */
+const lyingRoomIn = ({ width, height }: Size, strip: number): Size => ({
+  width: width - 16,
+  height: Math.max(220, height - 72) - strip,
+})
+
 /** A cause as a space-time diagram, with its numbered sentences. */
 export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles, grips, moved }: FigureProps) {
   const room = useRef<HTMLDivElement>(null)
@@ -35,22 +41,23 @@ export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles
   const words = useRef<HTMLDivElement>(null)
   const size = useSize(room)
   const wordsHeight = useSize(words)?.height ?? 0
-  const uprightHeight = useSize(body)?.height
+  const bodySize = useSize(body)
   const isFontLoaded = useFontLoaded()
   const strip = handles ? STRIP : 0
   const drawing = useMemo(() => {
-    if (size === null || size.width === 0 || uprightHeight === undefined || !isFontLoaded) return null
+    if (size === null || size.width === 0 || bodySize === null || !isFontLoaded) return null
     return fit(
       diagram,
       {
         width: size.width,
         height: size.height - strip,
-        uprightHeight,
-        freeHeight: uprightHeight - wordsHeight - MARGINS,
+        uprightHeight: bodySize.height,
+        freeHeight: bodySize.height - wordsHeight - MARGINS,
+        expected: lyingRoomIn(bodySize, strip),
       },
       textWidth,
     )
-  }, [diagram, size, uprightHeight, wordsHeight, isFontLoaded, strip])
+  }, [diagram, size, bodySize, wordsHeight, isFontLoaded, strip])
   const layout = useMemo(
     () =>
       drawing && clearOf(moved ? layOutOn(drawing.layout, moved, textWidth) : drawing.layout, grips ?? [], textWidth),

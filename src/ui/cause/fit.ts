@@ -38,29 +38,35 @@ function fitUpright(diagram: CauseDiagram, { width, height }: Size, free: number
   return hasAll ? best : fitUpright({ ...diagram, marks }, { width, height }, free, measure)
 }
 
-/**
- * The largest drawing that fits its room. Time runs down if the width would make the labels too small. The sentences
- * then lie below the fold, and the drawing has `uprightHeight`. A short one grows to `freeHeight`.
- */
-export function fit(
-  diagram: CauseDiagram,
-  { width, height, uprightHeight = height, freeHeight = 0 }: Size & { uprightHeight?: number; freeHeight?: number },
-  measure: Measure,
-): Fitted {
-  const upright = () => fitUpright(diagram, { width, height: uprightHeight }, freeHeight, measure)
-  if (width < LEAST_WIDTH) return upright()
-  const zoomTo = (room: typeof USUAL_ROOM) => Math.max(1, Math.min(width / room.width, height / room.height))
-  const usual = zoomTo(USUAL_ROOM)
-  const zoomed = (zoom: number) => {
-    const layout = layOut(diagram, { width: width / zoom, height: height / zoom, isUpright: false, measure })
-    return { layout, scale: Math.min(width / layout.width, Math.max(LEAST_SCALE, height / layout.height)) }
-  }
-  let best = zoomed(usual)
+const zoomTo = (room: Size, base: Size): number =>
+  Math.max(1, Math.min(room.width / base.width, room.height / base.height))
+
+function lying(diagram: CauseDiagram, { width, height }: Size, zoom: number, measure: Measure): Fitted {
+  const layout = layOut(diagram, { width: width / zoom, height: height / zoom, isUpright: false, measure })
+  return { layout, scale: Math.min(width / layout.width, Math.max(LEAST_SCALE, height / layout.height)) }
+}
+
+interface Room extends Size {
+  /** The height of an upright drawing, whose sentences lie below the fold. */
+  uprightHeight?: number
+  /** The height to which a short upright drawing grows. */
+  freeHeight?: number
+  /** Decides which way time runs. It must not depend on that, or the drawing would turn back and forth. */
+  expected?: Size
+}
+
+/** The largest drawing that fits its room. Time runs down if the width would make the labels too small. */
+export function fit(diagram: CauseDiagram, room: Room, measure: Measure): Fitted {
+  const { uprightHeight = room.height, freeHeight = 0, expected = room } = room
+  if (expected.width < LEAST_WIDTH || lying(diagram, expected, 1, measure).scale < LEAST_SCALE)
+    return fitUpright(diagram, { width: room.width, height: uprightHeight }, freeHeight, measure)
+  const usual = zoomTo(room, USUAL_ROOM)
+  let best = lying(diagram, room, usual, measure)
   for (let i = 1; i <= TRIES && best.scale > 0.99 * usual; i++) {
-    const next = zoomed(usual + ((zoomTo(LEAST_ROOM) - usual) * i) / TRIES)
+    const next = lying(diagram, room, usual + ((zoomTo(room, LEAST_ROOM) - usual) * i) / TRIES, measure)
     const isAsClear = next.layout.crowded.length === 0 && next.layout.breaks.length <= best.layout.breaks.length
     if (!isAsClear || next.scale <= best.scale) break
     best = next
   }
-  return best.scale < LEAST_SCALE ? upright() : best
+  return best
 }
