@@ -189,9 +189,9 @@ test('an exported picture has the texts, as text @release', async ({ lab, page }
 
 test('slides and videos show the texts @release', async ({ lab, page }) => {
   test.slow()
-  // Both paint each of their pictures from an SVG.
+  // Both paint their pictures from SVG. A video has several in one.
   const painted: string[] = []
-  await page.exposeFunction('notePicture', (svg: string) => painted.push(svg))
+  await page.exposeFunction('notePicture', (svg: string) => painted.push(...svg.split('<svg ')))
   await page.addInitScript(() => {
     const create = URL.createObjectURL.bind(URL)
     URL.createObjectURL = (blob) => {

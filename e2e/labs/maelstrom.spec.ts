@@ -84,15 +84,21 @@ test('--open serves the recording, also after a reload @release', async ({ page 
 })
 
 for (const [id, server] of Object.entries({ maelstrom: 'n1', workbench: 'n0' }))
-  test(`${id}: a caption that only tells an action or its refusal has no Why? @release`, async ({ lab }) => {
+  test(`${id}: Why? lists the questions if the caption only tells an action or its refusal @release`, async ({
+    lab,
+    page,
+  }) => {
+    const expectList = async (caption: string) => {
+      await expect(lab.caption).toContainText(caption)
+      await lab.caption.getByRole('button', { name: 'Why?' }).click()
+      await expect(page.getByRole('dialog')).toContainText('Why …?')
+      await page.keyboard.press('Escape')
+    }
     await lab.open(`?lab=${id}&experiment`)
     await lab.dispatch({ type: 'crash', process: 'c1' })
-    await expect(lab.caption).toContainText('You crashed')
-    await expect(lab.caption.getByRole('button', { name: 'Why?' })).toHaveCount(0)
+    await expectList('You crashed')
     await lab.dispatch({ type: 'pause', process: server })
-    await expect(lab.caption).toContainText('You paused')
-    await expect(lab.caption.getByRole('button', { name: 'Why?' })).toHaveCount(0)
+    await expectList('You paused')
     await expect(lab.dispatch({ type: 'crash', process: 'c1' })).rejects.toThrow()
-    await expect(lab.caption).toContainText('Not done')
-    await expect(lab.caption.getByRole('button', { name: 'Why?' })).toHaveCount(0)
+    await expectList('Not done')
   })
