@@ -55,7 +55,7 @@ test('a beat is reached, and states its result, only when its search is drawn @p
   const finished = page.getByRole('group', { name: '1000 random runs, of which 0 broke a property' })
   const signs = [
     page.evaluate('window.netsplit.beat()'),
-    page.getByRole('region', { name: 'Caption' }).getByText('none breaks a property').first().waitFor(),
+    page.getByRole('region', { name: 'Caption' }).getByText('none breaks the invariant').first().waitFor(),
   ]
   expect(await Promise.all(signs.map((sign) => sign.then(() => finished.count())))).toEqual([1, 1])
 })

@@ -72,7 +72,8 @@ test('two fingers zoom the timeline without seeking, and a tap seeks @release', 
   await swipe(page, (share) => [-1, 1].map((way) => ({ x: middle + way * (30 + 120 * share), y: y + 30 })))
   await expect(shown).not.toHaveText(before)
   expect((await lab.state()).atMs).toBe(3_000)
-  await page.touchscreen.tap(middle, y + 30)
+  // Between two lanes, because a tap on an arrival chooses its handle.
+  await page.touchscreen.tap(middle, y + 50)
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(3_000)
 })
 
