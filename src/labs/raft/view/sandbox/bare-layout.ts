@@ -14,7 +14,7 @@ export function layOutBare(room: Room, ids: readonly ProcessId[], parts: Parts):
   const size = Math.round(Math.min(step * (narrow ? 0.84 : 0.64), height * 0.36, 170))
   const font = narrow ? 13 : step >= 180 && height >= 420 ? 17 : 14
   const shelf = Math.round(font * (font > 14 ? 3.6 : 3.2))
-  const isUpright = height > Math.max(380, width * 0.75)
+  const isUpright = height > Math.max(340, width * 0.75)
   const sky = Math.round(isUpright ? height * 0.3 : clamp(height * 0.25, 30, Math.min(150, width * 0.16)))
   const top = (narrow || height < 420 ? 18 : 40) + sky + Math.round(size * (1 + AERIAL - 0.09))
   const floor = isUpright ? top : Math.min(height - shelf - 4, Math.round((height + top - shelf) / 2))
