@@ -239,9 +239,11 @@ test('a removed server leaves, the read mode appears when it matters, and the si
   await expect(lab.server('n5')).toBeHidden()
   await expect(page.locator('[data-client="c4"]')).toHaveAttribute('data-asks', 'n4')
   await expect(button('Read mode')).toBeHidden()
+  await lab.settled()
+  // The logs take their room only when the mouse has left the stage.
+  expect(await button('Servers: one less').boundingBox()).toEqual(place)
   await lab.read()
   await expect(button('Read mode')).toBeVisible()
-  expect(await button('Servers: one less').boundingBox()).toEqual(place)
   await lab.advance(400)
   await button('Cut between n1, n2 and n3, n4').click()
   await lab.advance(100)
