@@ -1,22 +1,19 @@
 import {
-  degrees,
-  drawImage,
   endMarkedContent,
   PDFDocument,
   type PDFFont,
   PDFHexString,
+  type PDFImage,
   PDFName,
   PDFOperator,
   PDFOperatorNames,
   type PDFPage,
-  type PDFRef,
   rgb,
   StandardFonts,
 } from '@cantoo/pdf-lib'
 import { getOrInsert } from '../../../base/collections/maps.ts'
 import { type Color, type Deck, hexOf, type Paragraph, SLIDE, type Span } from './deck.ts'
 import { type Box, type DrawnDeck, heightOf, LEADING, type Shape, type Words } from './layout.ts'
-import { embedPng } from './pdf-image.ts'
 import { canvasMeasure, fontOf, type Measure, sizeOf } from './wrap.ts'
 
 /** Points for each pixel, which makes a page as large as a PowerPoint slide. */
@@ -27,7 +24,6 @@ const BASELINE = 0.95
 const SHARP = 4
 /** How far an index or a power stands below the baseline, as a multiple of the font size. */
 const DROP = { sub: 0.15, sup: -0.33 }
-const UPRIGHT = { rotate: degrees(0), xSkew: degrees(0), ySkew: degrees(0) }
 
 /** The deck as a PDF. A slide's notes are a comment in its corner. */
 export async function writePdf(deck: DrawnDeck, measure: Measure = canvasMeasure()): Promise<Blob> {
@@ -50,7 +46,7 @@ export async function writePdf(deck: DrawnDeck, measure: Measure = canvasMeasure
 /** What the pages share. */
 interface Kept {
   fonts: Map<StandardFonts, PDFFont>
-  images: Map<string, PDFRef>
+  images: Map<string, PDFImage>
 }
 
 /** Draws in the slide's pixels. A PDF counts points, and from the bottom. */
@@ -141,10 +137,11 @@ class Page {
   }
 
   async #image(png: string, box: Box): Promise<void> {
-    const image = this.#kept.images.get(png) ?? (await embedPng(this.#page.doc.context, png))
+    const image = this.#kept.images.get(png) ?? (await this.#page.doc.embedPng(png))
+    // Embedding at once frees the decoded pixels.
+    await image.embed()
     this.#kept.images.set(png, image)
-    const name = this.#page.node.newXObject('Image', image)
-    this.#page.pushOperators(...drawImage(name, { ...placeOf(box), ...UPRIGHT }))
+    this.#page.drawImage(image, placeOf(box))
   }
 
   #font({ bold, italic, code }: Span): PDFFont {
